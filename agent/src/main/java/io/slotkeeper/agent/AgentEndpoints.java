@@ -24,8 +24,6 @@ public record AgentEndpoints(
         int importPort,
         AccessOptions access,
         Optional<ClusterIdentity> identity) {
-    /** Listens on the loopback address only, without an HTTP server. */
-    static final AgentEndpoints LOCAL = new AgentEndpoints("127.0.0.1", 0, 0, 0, AccessOptions.OPEN, Optional.empty());
 
     private static final int MAX_PORT = 65_535;
 
@@ -39,9 +37,5 @@ public record AgentEndpoints(
                         "port " + port + " is out of range; use 1 to 65535, or 0 as described in the setting's help");
             }
         }
-    }
-
-    AgentEndpoints withHealthPort(int other) {
-        return new AgentEndpoints(host, other, peerLeasePort, importPort, access, identity);
     }
 }

@@ -168,10 +168,14 @@ final class AgentHarness implements AutoCloseable {
                         Assumptions.abort("needs " + name + ": name it in " + RedisBinary.EXTRA_SERVERS_VARIABLE));
     }
 
-    AgentOptions options(int index) {
-        return AgentOptions.of(
+    AgentOptionsBuilder options(int index) {
+        return new AgentOptionsBuilder(
                 "a" + index,
                 RedisAddress.parse("127.0.0.1:" + redis.server(index).port()));
+    }
+
+    Agent startAgent(AgentOptionsBuilder options) {
+        return startAgent(options.build());
     }
 
     Agent startAgent(AgentOptions options) {

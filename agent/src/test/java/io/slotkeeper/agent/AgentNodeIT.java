@@ -41,8 +41,10 @@ class AgentNodeIT {
         Heartbeats.listen(coordinator.transport(), heartbeat -> reports.add(heartbeat.report()));
         try (LocalRedisGroup redis = LocalRedisGroup.start(1)) {
             ClusterBus bus = AgentHarness.get(HazelcastBus.start(busOptions("a1", BusMember.Role.AGENT, port, seed)));
-            AgentOptions options = AgentOptions.of(
-                    "a1", RedisAddress.parse("127.0.0.1:" + redis.server(0).port()));
+            AgentOptions options = new AgentOptionsBuilder(
+                            "a1",
+                            RedisAddress.parse("127.0.0.1:" + redis.server(0).port()))
+                    .build();
             Agent agent = new Agent(bus.vertx(), bus.transport(), options);
             AgentHarness.get(agent.start());
             Awaitility.await()
@@ -84,6 +86,12 @@ class AgentNodeIT {
 
     private static BusOptions busOptions(String name, BusMember.Role role, int port, int seed) {
         return new BusOptions(
-                new BusMember(name, role, ""), "127.0.0.1", port, List.of("127.0.0.1:" + seed), Optional.empty());
+                new BusMember(name, role, ""),
+                "127.0.0.1",
+                port,
+                List.of("127.0.0.1:" + seed),
+                Optional.empty(),
+                0,
+                Optional.empty());
     }
 }

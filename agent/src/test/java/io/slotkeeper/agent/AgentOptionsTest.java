@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AgentOptionsTest {
     @Test
     void announcesTheTcpAddressByDefault() {
-        AgentOptions options = AgentOptions.of("a1", RedisAddress.parse("10.0.0.1:7000"));
+        AgentOptions options = new AgentOptionsBuilder("a1", RedisAddress.parse("10.0.0.1:7000")).build();
         assertThat(options.announced()).isEqualTo(new Announce("10.0.0.1", 7000, 0));
         assertThat(options.timing().heartbeat()).isEqualTo(Duration.ofMillis(100));
     }
@@ -33,7 +33,8 @@ class AgentOptionsTest {
         assertThat(socket)
                 .isEqualTo(RedisAddress.parse("unix:///run/redis.sock"))
                 .hasToString("unix:/run/redis.sock");
-        assertThatThrownBy(() -> AgentOptions.of("a1", socket)).hasMessageContaining("set the announced host and port");
+        assertThatThrownBy(() -> new AgentOptionsBuilder("a1", socket).build())
+                .hasMessageContaining("set the announced host and port");
     }
 
     @ParameterizedTest
@@ -58,14 +59,14 @@ class AgentOptionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "a b", "a/b", "é"})
     void refusesInvalidNames(String name) {
-        assertThatThrownBy(() -> AgentOptions.of(name, RedisAddress.parse("h:1")))
+        assertThatThrownBy(() -> new AgentOptionsBuilder(name, RedisAddress.parse("h:1")).build())
                 .hasMessageContaining("is not an agent name");
     }
 
     @Test
     void refusesInvalidPortsAndDurations() {
-        AgentOptions options = AgentOptions.of("a1", RedisAddress.parse("h:1"));
-        assertThatThrownBy(() -> options.withHealthPort(70_000)).hasMessageContaining("70000");
+        AgentOptionsBuilder options = new AgentOptionsBuilder("a1", RedisAddress.parse("h:1"));
+        assertThatThrownBy(() -> options.withHealthPort(70_000).build()).hasMessageContaining("70000");
         assertThatThrownBy(() -> new Announce("h", 0, 0)).hasMessageContaining("1 to 65535");
         AgentTiming t = AgentTiming.defaults();
         assertThatThrownBy(() -> new AgentTiming(
@@ -86,8 +87,9 @@ class AgentOptionsTest {
         Path file = Files.writeString(directory.resolve("password"), "pa ss\n");
         Secret secret = Secret.ofFile(file);
         assertThat(secret.reveal()).isEqualTo("pa ss");
-        AgentOptions options = AgentOptions.of("a1", RedisAddress.parse("h:1"))
-                .withCredentials(new Credentials(Optional.of("ops"), secret));
+        AgentOptions options = new AgentOptionsBuilder("a1", RedisAddress.parse("h:1"))
+                .withCredentials(new Credentials(Optional.of("ops"), secret))
+                .build();
         assertThat(options.toString()).contains("***").doesNotContain("pa ss");
         Files.writeString(file, "\n");
         assertThatThrownBy(() -> Secret.ofFile(file)).hasMessageContaining("is empty");

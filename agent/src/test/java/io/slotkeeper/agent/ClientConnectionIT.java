@@ -44,8 +44,9 @@ class ClientConnectionIT {
     void everyCommandGetsItsReplyOverAUnixSocket(@TempDir Path directory) {
         Path socket = directory.resolve("r%1.sock");
         start(server -> server.withUnixSocket(socket));
-        connect(AgentOptions.of(
-                "a0", RedisAddress.parse("unix:" + socket), harness.options(0).announced()));
+        connect(new AgentOptionsBuilder("a0", RedisAddress.parse("unix:" + socket))
+                .withAnnounce(harness.options(0).build().announced())
+                .build());
 
         List<NodeReply> replies = run(
                 NodeRequests.of("ACL", "SETUSER", "app", "größer"),
@@ -68,7 +69,7 @@ class ClientConnectionIT {
     @Test
     void aRestartFailsTheCommandsThatWereSent() {
         start(UnaryOperator.identity());
-        connect(harness.options(0));
+        connect(harness.options(0).build());
         Future<List<NodeReply>> blocked = send(PING, NodeRequests.of("WAIT", "1", "0"));
         try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
             Awaitility.await().until(() -> probe.info("blocked_clients").equals("1"));
@@ -86,7 +87,9 @@ class ClientConnectionIT {
     void aRefusedLoginIsRepeatedWithTheCurrentPassword() {
         start(server -> server.withPassword("right"));
         Secret password = Secret.of("wrong");
-        connect(harness.options(0).withCredentials(new Credentials(Optional.empty(), password)));
+        connect(harness.options(0)
+                .withCredentials(new Credentials(Optional.empty(), password))
+                .build());
         assertThat(run(PING).get(0).error()).startsWith("NOAUTH");
 
         password.update(Secret.of("right"));
@@ -101,14 +104,16 @@ class ClientConnectionIT {
             probe.command("ACL", "SETUSER", "agent", "on", ">p@ss/word", "+ping");
             probe.command("ACL", "SETUSER", "default", "-@all");
         }
-        connect(harness.options(0).withCredentials(new Credentials(Optional.of("agent"), Secret.of("p@ss/word"))));
+        connect(harness.options(0)
+                .withCredentials(new Credentials(Optional.of("agent"), Secret.of("p@ss/word")))
+                .build());
         assertThat(run(PING).get(0).text()).isEqualTo("PONG");
     }
 
     @Test
     void aStoppedServerFailsTheCallWithinTheConnectTimeout() {
         start(UnaryOperator.identity());
-        connect(harness.options(0));
+        connect(harness.options(0).build());
         harness.redis.server(0).sigstop();
         assertLost(send(PING), false);
         harness.redis.server(0).sigcont();

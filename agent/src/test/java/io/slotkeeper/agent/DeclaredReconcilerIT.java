@@ -35,8 +35,8 @@ class DeclaredReconcilerIT {
             AgentHarness.of(AgentHarness.serverOrSkip("Redis 7", server -> server.major() >= 7), 1);
     private final Context context = harness.vertx.getOrCreateContext();
     private final DeclaredReconciler reconciler = new DeclaredReconciler(
-            new ClientConnection(harness.vertx, harness.options(0)),
-            new SideConnection(harness.vertx, harness.options(0)),
+            new ClientConnection(harness.vertx, harness.options(0).build()),
+            new SideConnection(harness.vertx, harness.options(0).build()),
             Optional.empty());
 
     @BeforeEach

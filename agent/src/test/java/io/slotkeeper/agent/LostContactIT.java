@@ -55,7 +55,7 @@ class LostContactIT {
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, RedisServerOptions::withoutClusterMode)) {
             try (ScriptedProxy proxy =
                     new ScriptedProxy(harness.redis.server(0).address(), words -> hideProcess(harness, words))) {
-                harness.startAgent(AgentOptions.of("a0", RedisAddress.tcp("127.0.0.1", proxy.port())));
+                harness.startAgent(new AgentOptionsBuilder("a0", RedisAddress.tcp("127.0.0.1", proxy.port())));
                 harness.awaitCondition(0, condition -> true);
             }
             try (RedisProbe server = new RedisProbe(harness.redis.server(0).address())) {

@@ -203,7 +203,7 @@ class NodeProblemIT {
                         });
                     })
                     .listen(port, "127.0.0.1"));
-            harness.startAgent(AgentOptions.of("old", RedisAddress.parse("127.0.0.1:" + port)));
+            harness.startAgent(new AgentOptionsBuilder("old", RedisAddress.parse("127.0.0.1:" + port)));
 
             harness.await(0, report -> report.problem() == NodeProblem.UNSUPPORTED_VERSION);
             assertThat(NodeProblem.UNSUPPORTED_VERSION.text()).contains("Redis 6.2.7 or later");
@@ -229,7 +229,7 @@ class NodeProblemIT {
                     .createNetServer()
                     .connectHandler(socket -> socket.handler(request -> socket.end(Buffer.buffer(reply))))
                     .listen(port, "127.0.0.1"));
-            harness.startAgent(AgentOptions.of("x", RedisAddress.parse("127.0.0.1:" + port)));
+            harness.startAgent(new AgentOptionsBuilder("x", RedisAddress.parse("127.0.0.1:" + port)));
             harness.await(0, report -> report.problem() == NodeProblem.NOT_REDIS);
             FreePorts.release(port);
         }
@@ -243,7 +243,9 @@ class NodeProblemIT {
             int port = harness.redis.server(0).port();
             harness.redis.server(0).stop();
             Announce announce = new Announce("127.0.0.1", port, 0);
-            AgentOptions options = AgentOptions.of("u", RedisAddress.parse("unix:" + socket), announce);
+            AgentOptions options = new AgentOptionsBuilder("u", RedisAddress.parse("unix:" + socket))
+                    .withAnnounce(announce)
+                    .build();
             Agent first = harness.startAgent(options);
             harness.await(
                     0,

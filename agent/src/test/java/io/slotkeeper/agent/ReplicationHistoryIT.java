@@ -121,7 +121,8 @@ class ReplicationHistoryIT {
             harness.awaitState(1, state -> !state.linkUp());
 
             AgentHarness.get(harness.agents.get(1).stop());
-            harness.startAgent(AgentOptions.of("a2", harness.options(1).redis()));
+            harness.startAgent(
+                    new AgentOptionsBuilder("a2", harness.options(1).build().redis()));
 
             assertThat(harness.awaitState(2, state -> true).keys()).isEqualTo(100);
             assertThat(harness.awaitData(2, data -> true).history()).get().matches(own -> own.covers(written));

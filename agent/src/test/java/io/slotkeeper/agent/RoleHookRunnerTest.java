@@ -38,10 +38,10 @@ class RoleHookRunnerTest {
 
     @Test
     void invalidOptionsAreExplained() {
-        AgentOptions options = AgentOptions.of("a1", RedisAddress.tcp("127.0.0.1", 6379));
+        AgentOptionsBuilder options = new AgentOptionsBuilder("a1", RedisAddress.tcp("127.0.0.1", 6379));
 
-        assertThatThrownBy(() -> options.withGroup("my master")).hasMessageContaining("is not a group name");
-        assertThatThrownBy(() -> options.withGroup("")).hasMessageContaining("is not a group name");
+        assertThatThrownBy(() -> options.withGroup("my master").build()).hasMessageContaining("is not a group name");
+        assertThatThrownBy(() -> options.withGroup("").build()).hasMessageContaining("is not a group name");
         assertThatThrownBy(() -> RoleHook.parse(" ", Duration.ofSeconds(1))).hasMessageContaining("is empty");
         assertThatThrownBy(() -> RoleHook.parse("vip", Duration.ZERO)).hasMessageContaining("1 ms or more");
     }

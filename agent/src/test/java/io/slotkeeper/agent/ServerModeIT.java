@@ -54,7 +54,7 @@ class ServerModeIT {
             harness.grantingLeases = false;
             harness.startAgent(harness.options(0));
             harness.startAgent(
-                    AgentOptions.of("named", harness.options(0).redis()).withGroup("jobs"));
+                    new AgentOptionsBuilder("named", harness.options(0).build().redis()).withGroup("jobs"));
             harness.awaitState(0, ReportedNodeState::isStandalone);
             RedisServer standalone = harness.redis.server(0);
             standalone.kill9();

@@ -24,7 +24,9 @@ class SideConnectionIT {
             Context context = harness.vertx.getOrCreateContext();
             SideConnection side = new SideConnection(
                     harness.vertx,
-                    harness.options(0).withCredentials(new Credentials(Optional.empty(), Secret.of("new"))));
+                    harness.options(0)
+                            .withCredentials(new Credentials(Optional.empty(), Secret.of("new")))
+                            .build());
             assertThat(ping(context, side).error()).startsWith("NOAUTH");
 
             probe.command("ACL", "SETUSER", "default", ">new");

@@ -95,44 +95,4 @@ public record CoordinatorOptions(
                     + "; --peers must list 1, 3 or 5");
         }
     }
-
-    /** Creates the options for a cluster without a display name. */
-    public CoordinatorOptions(
-            String id,
-            String host,
-            int httpPort,
-            int clusterPort,
-            List<String> seeds,
-            Map<String, String> peers,
-            Path dataDir,
-            int bridgePort,
-            int eventBusPort,
-            String zone,
-            Replacement replacement,
-            DrillPermission drills,
-            AccessOptions access,
-            Optional<ClusterIdentity> identity,
-            TopologyOptions topology,
-            NotifyOptions notifications,
-            ControlOptions control) {
-        this(
-                id,
-                host,
-                httpPort,
-                clusterPort,
-                seeds,
-                peers,
-                dataDir,
-                bridgePort,
-                eventBusPort,
-                zone,
-                replacement,
-                drills,
-                access,
-                identity,
-                topology,
-                notifications,
-                control,
-                Optional.empty());
-    }
 }

@@ -117,7 +117,8 @@ class GroupChangeIT {
                 Optional.empty(),
                 TopologyOptions.OFF,
                 NotifyOptions.NONE,
-                ControlOptions.of(new ClusterSettings(1, 0)).withWarmUpRounds(3)));
+                ControlOptions.of(new ClusterSettings(1, 0)).withWarmUpRounds(3),
+                Optional.empty()));
     }
 
     private void run(Coordinator.Start starting) throws Exception {

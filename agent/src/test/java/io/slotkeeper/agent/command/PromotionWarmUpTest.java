@@ -3,6 +3,7 @@ package io.slotkeeper.agent.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.AgentOptionsBuilder;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.cluster.ClusterDriver;
 import io.slotkeeper.agent.node.ClusterNodesReply;
@@ -31,7 +32,7 @@ class PromotionWarmUpTest {
     void sendsOnlyPingToTheNode() {
         Vertx vertx = Vertx.vertx();
         RecordingNode node = new RecordingNode();
-        AgentOptions options = AgentOptions.of("a1", RedisAddress.tcp("127.0.0.1", 1));
+        AgentOptions options = new AgentOptionsBuilder("a1", RedisAddress.tcp("127.0.0.1", 1)).build();
         // The driver is never started, so it connects to nothing and calls no listener.
         NodeDriver driver = new ClusterDriver(vertx, options, new NodeSettings(), null);
         assertThat(new PromotionWarmUp(vertx, node, driver).run().succeeded()).isTrue();

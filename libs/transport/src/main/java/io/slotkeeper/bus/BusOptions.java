@@ -26,10 +26,6 @@ public record BusOptions(
         Optional<MeterRegistry> registry,
         int eventBusPort,
         Optional<ClusterIdentity> identity) {
-    /** Creates options without mutual TLS. */
-    public BusOptions(BusMember self, String host, int port, List<String> seeds, Optional<MeterRegistry> registry) {
-        this(self, host, port, seeds, registry, 0, Optional.empty());
-    }
 
     public BusOptions {
         Objects.requireNonNull(self);

@@ -27,7 +27,13 @@ public final class BusProcess {
         Role role = Role.valueOf(args[0]);
         BusMember self = new BusMember(args[1], role, "z");
         BusOptions options = new BusOptions(
-                self, "127.0.0.1", Integer.parseInt(args[2]), List.of(args[3].split(",")), Optional.empty());
+                self,
+                "127.0.0.1",
+                Integer.parseInt(args[2]),
+                List.of(args[3].split(",")),
+                Optional.empty(),
+                0,
+                Optional.empty());
         print("STARTED");
         HazelcastBus.start(options).onSuccess(bus -> run(bus, self)).onFailure(e -> print("FAILED " + e.getMessage()));
     }

@@ -207,6 +207,8 @@ class HazelcastBusIT {
                 "127.0.0.2",
                 FreePorts.reserve(),
                 List.of("localhost:" + port),
+                Optional.empty(),
+                0,
                 Optional.empty())));
         assertThat(other.members()).extracting(BusMember::name).containsExactlyInAnyOrder("c1", "c2");
         await(Future.all(other.close(), coordinator.close()));
@@ -249,7 +251,13 @@ class HazelcastBusIT {
 
     private static BusOptions options(String name, Role role, int port, int seed) {
         return new BusOptions(
-                new BusMember(name, role, "z"), "127.0.0.1", port, List.of("127.0.0.1:" + seed), Optional.empty());
+                new BusMember(name, role, "z"),
+                "127.0.0.1",
+                port,
+                List.of("127.0.0.1:" + seed),
+                Optional.empty(),
+                0,
+                Optional.empty());
     }
 
     private static <T> T await(Future<T> future) throws Exception {

@@ -3,8 +3,13 @@ package io.slotkeeper.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.agent.Agent;
+import io.slotkeeper.agent.AgentEndpoints;
 import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.LostWritesOptions;
+import io.slotkeeper.agent.OutsideAddress;
+import io.slotkeeper.agent.node.AgentTiming;
 import io.slotkeeper.agent.node.RedisAddress;
+import io.slotkeeper.agent.node.RenamedCommands;
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.BusOptions;
 import io.slotkeeper.bus.ClusterBus;
@@ -33,6 +38,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.awaitility.Awaitility;
@@ -61,10 +67,11 @@ class MembershipIT {
         Coordinator coordinator = await(Coordinator.starting(options(dataDir)).future());
         try (LocalRedisGroup redis = LocalRedisGroup.start(1)) {
             BusMember self = new BusMember("a1", BusMember.Role.AGENT, "");
-            ClusterBus bus = await(HazelcastBus.start(new BusOptions(self, HOST, agentPort, seeds, Optional.empty())));
+            ClusterBus bus = await(HazelcastBus.start(
+                    new BusOptions(self, HOST, agentPort, seeds, Optional.empty(), 0, Optional.empty())));
             try {
                 RedisAddress node = RedisAddress.tcp(HOST, redis.server(0).port());
-                await(new Agent(bus.vertx(), bus.transport(), AgentOptions.of("a1", node)).start());
+                await(new Agent(bus.vertx(), bus.transport(), agentOptions(node)).start());
                 awaitAgent(coordinator, "joined", true);
             } finally {
                 await(bus.close());
@@ -124,10 +131,30 @@ class MembershipIT {
                         defaults.policies(),
                         false,
                         0,
-                        defaults.migration()));
+                        defaults.migration()),
+                Optional.empty());
     }
 
     private static <T> T await(Future<T> future) throws TimeoutException {
         return future.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    private static AgentOptions agentOptions(RedisAddress node) {
+        return new AgentOptions(
+                "a1",
+                node,
+                Optional.empty(),
+                OutsideAddress.NONE,
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                AgentTiming.defaults(),
+                new AgentEndpoints(HOST, 0, 0, 0, AccessOptions.OPEN, Optional.empty()),
+                DrillPermission.NONE,
+                Optional.empty(),
+                Optional.empty(),
+                OptionalInt.empty(),
+                RenamedCommands.NONE,
+                LostWritesOptions.DEFAULTS);
     }
 }

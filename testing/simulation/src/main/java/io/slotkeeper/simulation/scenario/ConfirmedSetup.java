@@ -49,8 +49,10 @@ record ConfirmedSetup(
     }
 
     ControlOptions applyTo(ControlOptions options) {
-        return options.withPolicies(
-                        options.policies().with(WriteSafety.CONFIRMED).withUncleanRecovery(uncleanRecovery))
+        return options.withPolicies(new PoliciesBuilder()
+                        .with(WriteSafety.CONFIRMED)
+                        .withUncleanRecovery(uncleanRecovery)
+                        .build())
                 .withFailover(options.failover().withPreference(preferredZone, failbackMillis));
     }
 }

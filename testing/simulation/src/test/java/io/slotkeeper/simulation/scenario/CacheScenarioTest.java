@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.DisposableData;
-import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.raftlog.HistoryEntry;
@@ -127,7 +126,10 @@ class CacheScenarioTest {
 
     private static StagedCluster formed(boolean standalone, WriteSafety safety, int replicas, String disposable) {
         ControlOptions options = ControlOptions.of(new ClusterSettings(1, replicas))
-                .withPolicies(Policies.DEFAULTS.with(safety).with(new DisposableData(Set.of(disposable))));
+                .withPolicies(new PoliciesBuilder()
+                        .with(safety)
+                        .with(new DisposableData(Set.of(disposable)))
+                        .build());
         StagedCluster cluster = standalone ? StagedGroups.formed(options, ID) : StagedCluster.formed(options);
         cluster.run(3000);
         return cluster;

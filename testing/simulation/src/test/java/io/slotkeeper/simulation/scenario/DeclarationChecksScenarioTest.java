@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.ForeignChangePolicy;
-import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Declared;
@@ -31,7 +30,7 @@ class DeclarationChecksScenarioTest {
     private static final String USER = "user:app";
 
     private final StagedCluster cluster = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 1))
-            .withPolicies(Policies.DEFAULTS.with(ForeignChangePolicy.ADOPT)));
+            .withPolicies(new PoliciesBuilder().with(ForeignChangePolicy.ADOPT).build()));
 
     @BeforeEach
     void reportInitialState() {

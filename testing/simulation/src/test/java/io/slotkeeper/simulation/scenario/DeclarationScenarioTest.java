@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.ForeignChangePolicy;
-import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
@@ -163,7 +162,8 @@ class DeclarationScenarioTest {
     @Test
     void theAdoptPolicySpreadsAChangeFromOneNodeToAll() {
         StagedCluster adopting = StagedCluster.formed(ControlOptions.of(new ClusterSettings(1, 1))
-                .withPolicies(Policies.DEFAULTS.with(ForeignChangePolicy.ADOPT)));
+                .withPolicies(
+                        new PoliciesBuilder().with(ForeignChangePolicy.ADOPT).build()));
         FakeAgent primary = adopting.primaryOf("s1");
         FakeAgent replica = adopting.replicasOf("s1").get(0);
         Stream.of(primary, replica)

@@ -6,7 +6,6 @@ import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ControlOptions;
-import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.Grouping;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -67,8 +66,8 @@ class FormationScenarioTest {
 
     @Test
     void groupingByNamesWaitsForALateNode() {
-        StagedCluster cluster = StagedCluster.withoutAgents(
-                ControlOptions.of(new ClusterSettings(1, 1)).withPolicies(Policies.DEFAULTS.with(Grouping.NAMES)));
+        StagedCluster cluster = StagedCluster.withoutAgents(ControlOptions.of(new ClusterSettings(1, 1))
+                .withPolicies(new PoliciesBuilder().with(Grouping.NAMES).build()));
         cluster.addAgent("demo-shard-0-0", "i1", cluster.addNode());
         cluster.addAgent("demo-shard-1-0", "i1", cluster.addNode());
         cluster.run(3000);

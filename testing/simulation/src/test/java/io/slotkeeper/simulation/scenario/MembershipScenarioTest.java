@@ -14,7 +14,6 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.options.ControlOptions;
-import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.options.SparePolicy;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.raftlog.Maintenance;
@@ -206,8 +205,8 @@ class MembershipScenarioTest {
 
     @Test
     void aShardWhoseFormingWasAbortedIsNotFormedAgainByPolicy() {
-        StagedCluster cluster = StagedCluster.formed(
-                ControlOptions.of(new ClusterSettings(2, 1)).withPolicies(Policies.DEFAULTS.with(SparePolicy.SHARD)));
+        StagedCluster cluster = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 1))
+                .withPolicies(new PoliciesBuilder().with(SparePolicy.SHARD).build()));
         FakeAgent first = addSpare(cluster);
         FakeAgent second = addSpare(cluster);
         assertThat(cluster.runUntil(() -> cluster.map().shard("s3").isPresent(), 20_000))
@@ -225,8 +224,8 @@ class MembershipScenarioTest {
 
     @Test
     void theWaitForMoreSparesRestartsWithANewLeader() {
-        StagedCluster cluster = StagedCluster.formed(
-                ControlOptions.of(new ClusterSettings(2, 1)).withPolicies(Policies.DEFAULTS.with(SparePolicy.SHARD)));
+        StagedCluster cluster = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 1))
+                .withPolicies(new PoliciesBuilder().with(SparePolicy.SHARD).build()));
         FakeAgent first = cluster.addAgent();
         FakeAgent second = cluster.addAgent();
         cluster.run(3000);
@@ -352,8 +351,8 @@ class MembershipScenarioTest {
         withoutPolicy.run(20_000);
         assertThat(withoutPolicy.map().shardOf(unused.node().id())).isEmpty();
 
-        StagedCluster withPolicy = StagedCluster.formed(
-                ControlOptions.of(new ClusterSettings(2, 1)).withPolicies(Policies.DEFAULTS.with(SparePolicy.REPLICA)));
+        StagedCluster withPolicy = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 1))
+                .withPolicies(new PoliciesBuilder().with(SparePolicy.REPLICA).build()));
         FakeAgent surplus = addSpare(withPolicy);
         withPolicy.run(20_000);
         assertThat(withPolicy.map().shardOf(surplus.node().id()))

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.ForeignChangePolicy;
-import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.overview.ShardStatus;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -29,7 +28,7 @@ class OutdatedViewScenarioTest {
     private static final SlotSet MIGRATED = SlotSet.parse("0-9");
 
     private final StagedCluster cluster = StagedCluster.formed(ControlOptions.of(new ClusterSettings(3, 1))
-            .withPolicies(Policies.DEFAULTS.with(ForeignChangePolicy.ADOPT)));
+            .withPolicies(new PoliciesBuilder().with(ForeignChangePolicy.ADOPT).build()));
     private final FakeAgent primary = cluster.primaryOf("s2");
     private final FakeAgent replica = cluster.replicasOf("s2").get(0);
     private final SlotSet allSlots = primary.node().slots().union(MIGRATED);

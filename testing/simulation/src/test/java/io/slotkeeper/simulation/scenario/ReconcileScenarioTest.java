@@ -10,7 +10,6 @@ import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.ForeignChangePolicy;
-import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -163,7 +162,8 @@ class ReconcileScenarioTest {
     @Test
     void theMapAdoptsExternallyMovedSlotsOnceTheyAreStable() {
         StagedCluster cluster = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 1))
-                .withPolicies(Policies.DEFAULTS.with(ForeignChangePolicy.ADOPT)));
+                .withPolicies(
+                        new PoliciesBuilder().with(ForeignChangePolicy.ADOPT).build()));
         SlotSet moved = SlotSet.parse("0-99");
         moveExternally(cluster, moved, "s1", "s2");
         cluster.run(2000);

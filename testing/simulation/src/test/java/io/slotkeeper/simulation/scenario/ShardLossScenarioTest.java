@@ -9,7 +9,6 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.options.ControlOptions;
-import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.options.ShardLoss;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.Placement;
@@ -38,7 +37,9 @@ class ShardLossScenarioTest {
 
     private static StagedCluster reassigning(int shards, int replicas) {
         return StagedCluster.formed(ControlOptions.of(new ClusterSettings(shards, replicas))
-                .withPolicies(Policies.DEFAULTS.with(new ShardLoss(true, REASSIGN_AFTER_MILLIS))));
+                .withPolicies(new PoliciesBuilder()
+                        .with(new ShardLoss(true, REASSIGN_AFTER_MILLIS))
+                        .build()));
     }
 
     private static List<FakeAgent> nodesOf(StagedCluster cluster, String shard) {

@@ -2,7 +2,6 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.detect.DetectionSettings;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -57,9 +56,17 @@ class ShardSweepScenarioTest {
     /** Fails one shard after the other, at fixed times and at different distances from the shard's turn. */
     private static List<Long> failoverMillis(
             int shardsPerTick, long leaseMillis, BiConsumer<StagedCluster, FakeAgent> fault) {
-        StagedCluster cluster = StagedCluster.formed(ControlOptions.of(new ClusterSettings(SHARDS, 1))
-                .withLeaseMillis(leaseMillis)
-                .withDetection(DetectionSettings.defaults().withShardsPerTick(shardsPerTick)));
+        ControlOptions defaults = ControlOptions.of(new ClusterSettings(SHARDS, 1));
+        StagedCluster cluster = StagedCluster.formed(new ControlOptions(
+                defaults.desiredSize(),
+                defaults.clusterExpected(),
+                defaults.detection().withShardsPerTick(shardsPerTick),
+                defaults.failover(),
+                leaseMillis,
+                defaults.policies(),
+                false,
+                defaults.warmUpRounds(),
+                defaults.migration()));
         List<Long> times = new ArrayList<>();
         long from = cluster.nanos() / 1_000_000;
         for (String shard : List.of("s2", "s4", "s6")) {

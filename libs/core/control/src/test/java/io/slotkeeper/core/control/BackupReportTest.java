@@ -3,7 +3,13 @@ package io.slotkeeper.core.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.FakeGroups;
+import io.slotkeeper.core.options.DisposableData;
+import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.Policies;
+import io.slotkeeper.core.options.ShardLoss;
+import io.slotkeeper.core.options.SparePolicy;
+import io.slotkeeper.core.options.WriteSafety;
+import io.slotkeeper.core.plan.Grouping;
 import io.slotkeeper.core.request.MaintenanceRequest.ReportBackup;
 import io.slotkeeper.core.request.MaintenanceRequest.ReportBackup.Outcome;
 import io.slotkeeper.core.request.RefusalCode;
@@ -13,8 +19,15 @@ class BackupReportTest {
     private static final long MAX_AGE_MILLIS = 60_000;
     private static final String OVERDUE = "BACKUP_OVERDUE";
 
-    private final FakeGroups groups =
-            new FakeGroups(options -> options.withPolicies(Policies.DEFAULTS.withBackupMaxAgeMillis(MAX_AGE_MILLIS)));
+    private final FakeGroups groups = new FakeGroups(options -> options.withPolicies(new Policies(
+            WriteSafety.LEASE,
+            ShardLoss.waiting(),
+            ForeignChangePolicy.REVERT,
+            SparePolicy.WAIT,
+            Grouping.SPREAD,
+            false,
+            MAX_AGE_MILLIS,
+            DisposableData.NONE)));
 
     @Test
     void onlyAGoodBackupOfTheSameGroupEndsTheWarning() {

@@ -69,12 +69,6 @@ public record ControlOptions(
                 desiredSize, false, detection, failover, leaseMillis, policies, adopt, warmUpRounds, migration);
     }
 
-    /** Returns a copy with other detection settings. */
-    public ControlOptions withDetection(DetectionSettings other) {
-        return new ControlOptions(
-                desiredSize, clusterExpected, other, failover, leaseMillis, policies, adopt, warmUpRounds, migration);
-    }
-
     /** Returns a copy with other failover settings. */
     public ControlOptions withFailover(FailoverSettings other) {
         return new ControlOptions(
