@@ -1,6 +1,8 @@
 package io.slotkeeper.core.observation;
 
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.request.RefusedException;
 
 /** Explains why this coordinator group refuses a request that needs a managed cluster, and what to do about it. */
 public final class NotManaging {
@@ -33,5 +35,18 @@ public final class NotManaging {
                 ? "Slotkeeper does not manage group " + shard.id() + " and cannot " + action
                         + "; adopt it first with `slotkeeper adopt --group " + shard.id() + "`"
                 : refusal(cluster, action);
+    }
+
+    /** Throws the {@linkplain #refusal(ClusterModel, String) refusal} unless the cluster is managed. */
+    public static void check(ClusterModel cluster, String action) {
+        if (!cluster.isManaging()) {
+            throw new RefusedException(RefusalCode.NOT_IN_CHARGE, refusal(cluster, action));
+        }
+    }
+    /** Like {@link #check(ClusterModel, String)}, for a shard or group. */
+    public static void check(ClusterModel cluster, Shard shard, String action) {
+        if (!cluster.isManaging(shard)) {
+            throw new RefusedException(RefusalCode.NOT_IN_CHARGE, refusal(cluster, shard, action));
+        }
     }
 }

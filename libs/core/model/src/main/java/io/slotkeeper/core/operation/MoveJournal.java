@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -72,6 +73,11 @@ public record MoveJournal(List<SlotMove> pending, List<SlotBatch> batches, int n
 
     public Optional<SlotBatch> batch(int number) {
         return batches.stream().filter(w -> w.number() == number).findFirst();
+    }
+
+    /** Returns whether the journal has that batch in a matching state. */
+    public boolean hasBatch(int number, Predicate<SlotBatch.State> state) {
+        return batch(number).map(SlotBatch::state).filter(state).isPresent();
     }
 
     /**

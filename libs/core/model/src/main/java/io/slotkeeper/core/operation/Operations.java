@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -74,15 +73,6 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
             }
         }
         return false;
-    }
-
-    /** Returns the operation if it has that batch, and the state of the batch matches. */
-    public Optional<Operation> find(long id, int batch, Predicate<SlotBatch.State> state) {
-        return find(id).filter(operation -> operation
-                .journal()
-                .batch(batch)
-                .filter(found -> state.test(found.state()))
-                .isPresent());
     }
 
     /** Returns a copy that contains only the operations on one group, or on no particular one if the name is empty. */

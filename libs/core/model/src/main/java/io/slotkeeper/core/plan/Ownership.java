@@ -27,9 +27,7 @@ public record Ownership(SortedMap<String, SlotSet> shards) {
     }
 
     public static Ownership of(Map<String, SlotSet> shards) {
-        SortedMap<String, SlotSet> sorted = new TreeMap<>(ShardIdOrder.INSTANCE);
-        sorted.putAll(shards);
-        return new Ownership(sorted);
+        return new Ownership(new TreeMap<>(shards));
     }
 
     public static Ownership of(SlotMap map) {

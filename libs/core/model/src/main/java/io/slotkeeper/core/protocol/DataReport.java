@@ -79,19 +79,7 @@ public record DataReport(
 
     /** Returns a copy that includes the agent's own observations. */
     public DataReport with(boolean hasWritesAfterCheckpoint, boolean hasNoWritesSinceStart) {
-        return new DataReport(
-                agent,
-                runId,
-                replicationId,
-                history,
-                uptimeSeconds,
-                linkDownSeconds,
-                startOffset,
-                linkDownReason,
-                hasWritesAfterCheckpoint,
-                hasNoWritesSinceStart,
-                previousReplicationId,
-                files);
+        return with(history, hasWritesAfterCheckpoint, hasNoWritesSinceStart, previousReplicationId, files);
     }
 
     /** Returns a copy whose data has survived that election; see {@link ReplicationHistory#survivedElection}. */
@@ -102,52 +90,37 @@ public record DataReport(
 
     /** Returns a copy with another history marker. */
     public DataReport withHistory(ReplicationHistory marker) {
-        return new DataReport(
-                agent,
-                runId,
-                replicationId,
-                Optional.of(marker),
-                uptimeSeconds,
-                linkDownSeconds,
-                startOffset,
-                linkDownReason,
-                writesAfterCheckpoint,
-                noWritesSinceStart,
-                previousReplicationId,
-                files);
+        return with(Optional.of(marker), writesAfterCheckpoint, noWritesSinceStart, previousReplicationId, files);
     }
 
     /** Returns a copy that names the stream which ended at {@link #startOffset}. */
     public DataReport withPreviousReplicationId(String previous) {
-        return new DataReport(
-                agent,
-                runId,
-                replicationId,
-                history,
-                uptimeSeconds,
-                linkDownSeconds,
-                startOffset,
-                linkDownReason,
-                writesAfterCheckpoint,
-                noWritesSinceStart,
-                previous,
-                files);
+        return with(history, writesAfterCheckpoint, noWritesSinceStart, previous, files);
     }
 
     /** Returns a copy with facts about the node's files. */
     public DataReport withFiles(FileReport known) {
+        return with(history, writesAfterCheckpoint, noWritesSinceStart, previousReplicationId, known);
+    }
+
+    private DataReport with(
+            Optional<ReplicationHistory> marker,
+            boolean hasWrites,
+            boolean untouched,
+            String previous,
+            FileReport known) {
         return new DataReport(
                 agent,
                 runId,
                 replicationId,
-                history,
+                marker,
                 uptimeSeconds,
                 linkDownSeconds,
                 startOffset,
                 linkDownReason,
-                writesAfterCheckpoint,
-                noWritesSinceStart,
-                previousReplicationId,
+                hasWrites,
+                untouched,
+                previous,
                 known);
     }
 

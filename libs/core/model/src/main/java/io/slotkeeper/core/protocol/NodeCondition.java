@@ -3,6 +3,7 @@ package io.slotkeeper.core.protocol;
 import io.slotkeeper.core.map.NodeId;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,27 +85,32 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
             Optional<Map<String, String>> libraries) {
         SortedMap<String, String> facts = new TreeMap<>();
         obstacle.ifPresent(found -> facts.put(OBSTACLE, found.name()));
-        put(facts, USER, users);
-        put(facts, LIBRARY, libraries);
+        users.ifPresent(digests -> putAll(facts, USER, digests));
+        libraries.ifPresent(digests -> putAll(facts, LIBRARY, digests));
         return new NodeCondition(agent, instance, facts);
     }
 
-    private static void put(SortedMap<String, String> facts, String kind, Optional<Map<String, String>> values) {
-        values.ifPresent(known -> {
-            facts.put(kind, "");
-            known.forEach((name, digest) -> facts.put(kind + name, digest));
-        });
+    /** Adds entries of one kind, after an empty entry that tells none from unknown. */
+    private static void putAll(Map<String, String> facts, String kind, Map<String, String> values) {
+        facts.put(kind, "");
+        values.forEach((name, value) -> facts.put(kind + name, value));
+    }
+
+    private NodeCondition with(Map<String, String> more) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.putAll(more);
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    private NodeCondition withAll(String kind, Map<String, String> values) {
+        Map<String, String> more = new HashMap<>();
+        putAll(more, kind, values);
+        return with(more);
     }
 
     /** Returns the reason why the node rejects writes, or empty if it reports none. */
     public Optional<WriteObstacle> obstacle() {
-        String named = facts.getOrDefault(OBSTACLE, "");
-        if (named.isEmpty()) {
-            return Optional.empty();
-        }
-        return Arrays.stream(WriteObstacle.values())
-                .filter(obstacle -> obstacle.name().equals(named))
-                .findFirst();
+        return constant(OBSTACLE, WriteObstacle.class);
     }
 
     /** Returns a digest of the rules of each ACL user; absent if the users are unknown. */
@@ -117,9 +123,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
      * digests in {@link #users} depend on how a server prints the rules, and remain for leaders of release 0.2.
      */
     public NodeCondition withUserRules(Optional<Map<String, String>> digests) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        put(updated, USER_RULES, digests);
-        return new NodeCondition(agent, instance, updated);
+        return digests.map(known -> withAll(USER_RULES, known)).orElse(this);
     }
 
     /** Returns the digests of {@link #withUserRules}. */
@@ -141,14 +145,8 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
      *     current values
      */
     public NodeCondition withDeclared(long revision, String refused, Map<String, String> changed) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(DECLARED, Long.toString(revision));
-        if (!refused.isEmpty()) {
-            updated.put(REFUSED, refused);
-        }
-        updated.put(CHANGED, "");
-        changed.forEach((name, value) -> updated.put(CHANGED + name, value));
-        return new NodeCondition(agent, instance, updated);
+        NodeCondition updated = with(Map.of(DECLARED, Long.toString(revision))).withAll(CHANGED, changed);
+        return refused.isEmpty() ? updated : updated.with(Map.of(REFUSED, refused));
     }
 
     /**
@@ -157,20 +155,13 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
      * @param release the product and version, such as {@code Valkey 9.1.0}
      */
     public NodeCondition withProcess(String release, BootGuard guard) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(SERVER, release);
-        updated.put(BOOT_GUARD, guard.name());
-        return new NodeCondition(agent, instance, updated);
+        return with(Map.of(SERVER, release, BOOT_GUARD, guard.name()));
     }
 
     /** Returns a copy that reports the import whose marker key the node holds, if any. */
     public NodeCondition withImport(Optional<UnfinishedImport> found) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        found.ifPresent(unfinished -> {
-            updated.put(IMPORT_SOURCE, unfinished.source());
-            updated.put(IMPORT_RUNNING, Boolean.toString(unfinished.running()));
-        });
-        return new NodeCondition(agent, instance, updated);
+        return found.map(it -> with(Map.of(IMPORT_SOURCE, it.source(), IMPORT_RUNNING, Boolean.toString(it.running()))))
+                .orElse(this);
     }
 
     /**
@@ -180,10 +171,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
      * @param connectedReplicas the number of connected replicas that can answer {@code WAIT}, so without backups and imports
      */
     public NodeCondition withReplication(int priority, int connectedReplicas) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(PRIORITY, Integer.toString(priority));
-        updated.put(REPLICAS, Integer.toString(connectedReplicas));
-        return new NodeCondition(agent, instance, updated);
+        return with(Map.of(PRIORITY, Integer.toString(priority), REPLICAS, Integer.toString(connectedReplicas)));
     }
 
     /** Returns the priority of {@link #withReplication}. */
@@ -203,10 +191,11 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
      * @param applyErrors the number of its primary's commands that this replica has failed to apply
      */
     public NodeCondition withStream(int responsiveReplicas, int applyErrors) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(RESPONSIVE_REPLICAS, Integer.toString(responsiveReplicas));
-        updated.put(APPLY_ERRORS, Integer.toString(applyErrors));
-        return new NodeCondition(agent, instance, updated);
+        return with(Map.of(
+                RESPONSIVE_REPLICAS,
+                Integer.toString(responsiveReplicas),
+                APPLY_ERRORS,
+                Integer.toString(applyErrors)));
     }
 
     /** Returns the replica count of {@link #withStream}. */
@@ -221,9 +210,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     /** Returns a copy that states whether a replica or a backup is waiting for a full sync from the node. */
     public NodeCondition withSyncRequested(boolean requested) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(SYNC_REQUESTED, Boolean.toString(requested));
-        return new NodeCondition(agent, instance, updated);
+        return with(Map.of(SYNC_REQUESTED, Boolean.toString(requested)));
     }
 
     public boolean isSyncRequested() {
@@ -232,9 +219,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     /** Returns a copy for a replica that follows its primary's host name, or an IP address that the name no longer has. */
     public NodeCondition withPrimaryAddressNeeded() {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(ADDRESS_NEEDED, "");
-        return new NodeCondition(agent, instance, updated);
+        return with(Map.of(ADDRESS_NEEDED, ""));
     }
 
     public boolean needsPrimaryAddress() {
@@ -243,9 +228,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     /** Returns a copy that states since when, on the agent's clock, no other process has run as the node. */
     public NodeCondition withSoleProcess(String runId, long sinceNanos) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(SOLE_PROCESS + runId, Long.toString(sinceNanos));
-        return new NodeCondition(agent, instance, updated);
+        return with(Map.of(SOLE_PROCESS + runId, Long.toString(sinceNanos)));
     }
 
     /** Returns whether no other process has run as the node since that time on the agent's clock. */
@@ -256,9 +239,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     /** Returns a copy with the settings that decide whether a replica can apply its primary's commands. */
     public NodeCondition withSettings(Map<String, String> settings) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        put(updated, SETTING, Optional.of(settings));
-        return new NodeCondition(agent, instance, updated);
+        return withAll(SETTING, settings);
     }
 
     /** Returns the settings of {@link #withSettings}. */
@@ -272,12 +253,8 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
      * @param shortfall what the node cannot take over of them, as a clause; empty for nothing
      */
     public NodeCondition withShardSettings(ShardSettings held, String shortfall) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(SHARD_SETTINGS, held.toText());
-        if (!shortfall.isEmpty()) {
-            updated.put(SHORTFALL, shortfall);
-        }
-        return new NodeCondition(agent, instance, updated);
+        NodeCondition updated = with(Map.of(SHARD_SETTINGS, held.toText()));
+        return shortfall.isEmpty() ? updated : updated.with(Map.of(SHORTFALL, shortfall));
     }
 
     /** Returns the settings of {@link #withShardSettings}. Agents of release 0.4 report none. */
@@ -291,9 +268,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     /** Returns a copy with the values that the agent has replaced, or would replace on a managed node. */
     public NodeCondition withOwnSettings(OwnSettings own) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        put(updated, OWN_SETTING, Optional.of(own.values()));
-        return new NodeCondition(agent, instance, updated);
+        return withAll(OWN_SETTING, own.values());
     }
 
     /** Returns the values of {@link #withOwnSettings}. */
@@ -303,19 +278,14 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     /** Returns a copy with the records of an agent that saves lost writes. */
     public NodeCondition withLostWrites(List<LostWrites> records) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        put(
-                updated,
-                LOST_WRITES,
-                Optional.of(records.stream().collect(Collectors.toMap(LostWrites::id, LostWrites::toText))));
-        return new NodeCondition(agent, instance, updated);
+        return withAll(LOST_WRITES, records.stream().collect(Collectors.toMap(LostWrites::id, LostWrites::toText)));
     }
 
     /** Returns a copy with the {@code repl-backlog-size} that the write rate calls for, if the node has less. */
     public NodeCondition withAdvisedBacklog(OptionalLong bytes) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        bytes.ifPresent(size -> updated.put(ADVISED_BACKLOG, Long.toString(Math.max(1, size >> 20))));
-        return new NodeCondition(agent, instance, updated);
+        return bytes.isEmpty()
+                ? this
+                : with(Map.of(ADVISED_BACKLOG, Long.toString(Math.max(1, bytes.getAsLong() >> 20))));
     }
 
     public OptionalInt advisedBacklogMegabytes() {
@@ -335,16 +305,11 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     /** Returns a copy that states why the agent gets no reply from the server. */
     public NodeCondition withContactLoss(ContactLoss loss) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(CONTACT_LOSS, loss.name());
-        return new NodeCondition(agent, instance, updated);
+        return with(Map.of(CONTACT_LOSS, loss.name()));
     }
 
     public ContactLoss contactLoss() {
-        return Arrays.stream(ContactLoss.values())
-                .filter(loss -> loss.name().equals(facts.get(CONTACT_LOSS)))
-                .findFirst()
-                .orElse(ContactLoss.NONE);
+        return constant(CONTACT_LOSS, ContactLoss.class).orElse(ContactLoss.NONE);
     }
 
     /**
@@ -371,9 +336,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     /** Returns a copy with another promotion priority. */
     public NodeCondition withPriority(int priority) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(PRIORITY, Integer.toString(priority));
-        return new NodeCondition(agent, instance, updated);
+        return with(Map.of(PRIORITY, Integer.toString(priority)));
     }
 
     /**
@@ -382,12 +345,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
      * @param quiet see {@link #isQuiet}
      */
     public NodeCondition withMember(String name, boolean quiet) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(MEMBER, name);
-        if (quiet) {
-            updated.put(QUIET, "");
-        }
-        return new NodeCondition(agent, instance, updated);
+        return with(quiet ? Map.of(MEMBER, name, QUIET, "") : Map.of(MEMBER, name));
     }
 
     /** Returns whether the agent omits heartbeats while nothing changes, and lets the other agents of its member show that it is alive. */
@@ -409,9 +367,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     /** Returns a copy with the {@link ViewDigest#ofNodes digest} of the nodes that a cluster node knows, including itself. */
     public NodeCondition withKnownNodes(long digest) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(KNOWN_NODES, Long.toHexString(digest));
-        return new NodeCondition(agent, instance, updated);
+        return with(Map.of(KNOWN_NODES, Long.toHexString(digest)));
     }
 
     /**
@@ -439,9 +395,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     /** Returns a copy with the {@link ViewDigest#ofHosts digest} of the hosts to which a cluster node redirects clients. */
     public NodeCondition withOwnerAddresses(long digest) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(OWNER_ADDRESSES, Long.toHexString(digest));
-        return new NodeCondition(agent, instance, updated);
+        return with(Map.of(OWNER_ADDRESSES, Long.toHexString(digest)));
     }
 
     /** Returns whether the digest of {@link #withOwnerAddresses} differs from this one. */
@@ -452,9 +406,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     /** Returns a copy with the reason why the server's last start has failed, as a clause. */
     public NodeCondition withStartFailure(String cause) {
-        SortedMap<String, String> updated = new TreeMap<>(facts);
-        updated.put(START_FAILURE, cause);
-        return new NodeCondition(agent, instance, updated);
+        return with(Map.of(START_FAILURE, cause));
     }
 
     public Optional<String> startFailure() {
@@ -479,10 +431,15 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     }
 
     public BootGuard bootGuard() {
-        return Arrays.stream(BootGuard.values())
-                .filter(guard -> guard.name().equals(facts.get(BOOT_GUARD)))
-                .findFirst()
-                .orElse(BootGuard.UNKNOWN);
+        return constant(BOOT_GUARD, BootGuard.class).orElse(BootGuard.UNKNOWN);
+    }
+
+    /** Returns empty also for a constant that a later release has added. */
+    private <T extends Enum<T>> Optional<T> constant(String name, Class<T> type) {
+        return Optional.ofNullable(facts.get(name))
+                .flatMap(value -> Arrays.stream(type.getEnumConstants())
+                        .filter(constant -> constant.name().equals(value))
+                        .findFirst());
     }
 
     /**

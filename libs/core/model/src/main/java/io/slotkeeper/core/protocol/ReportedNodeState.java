@@ -79,17 +79,6 @@ public record ReportedNodeState(
     }
 
     /**
-     * Returns whether this primary restarted from an old RDB, and the replica has more of the writes that followed.
-     * Both offsets continue from the offset of the RDB, so the node with the higher offset has more writes.
-     */
-    public boolean lacksWritesOf(ReportedNodeState replica) {
-        return !resumePoint.replicationId().isEmpty()
-                && resumePoint.replicationId().equals(replica.replicationId())
-                && replica.offset() >= resumePoint.offset()
-                && replica.offset() > offset;
-    }
-
-    /**
      * Returns whether this node started as a primary with the data on its disk, and the leader has not enabled full
      * syncs yet.
      */

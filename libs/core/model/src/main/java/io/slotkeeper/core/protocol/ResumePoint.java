@@ -11,9 +11,4 @@ package io.slotkeeper.core.protocol;
 public record ResumePoint(String replicationId, long offset) {
     /** The value when the end of the loaded data is unknown. */
     public static final ResumePoint UNKNOWN = new ResumePoint("", -1);
-
-    /** Returns whether this data has the same replication id as the other data, and a higher offset. */
-    public boolean isAheadOf(ResumePoint other) {
-        return !replicationId.isEmpty() && replicationId.equals(other.replicationId) && offset > other.offset;
-    }
 }

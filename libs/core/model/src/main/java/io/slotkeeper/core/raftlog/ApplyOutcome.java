@@ -1,6 +1,10 @@
 package io.slotkeeper.core.raftlog;
 
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMapDelta;
+import io.slotkeeper.core.map.SlotMove;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,16 +15,28 @@ import java.util.Optional;
  * @param rejection the reason, if the record was rejected
  */
 public record ApplyOutcome(ClusterState state, Optional<SlotMapDelta> delta, Optional<Rejection> rejection) {
-    static ApplyOutcome changed(ClusterState state, SlotMapDelta delta) {
-        return new ApplyOutcome(state, Optional.of(delta), Optional.empty());
-    }
 
     static ApplyOutcome unpublished(ClusterState state) {
         return new ApplyOutcome(state, Optional.empty(), Optional.empty());
     }
 
-    static ApplyOutcome rejected(ClusterState state, RejectReason reason, String text) {
-        return new ApplyOutcome(state, Optional.empty(), Optional.of(new Rejection(reason, text)));
+    /** Applies a change of the slot map, and publishes it. */
+    static ApplyOutcome published(ClusterState state, SlotMapDelta delta) {
+        return new ApplyOutcome(state.withMap(delta), Optional.of(delta), Optional.empty());
+    }
+    /** Replaces the given shards in the slot map, and publishes that change. */
+    static ApplyOutcome published(ClusterState state, String cause, List<Shard> shards) {
+        return published(state, new SlotMapDelta(state.map().version() + 1, cause, shards, List.of()));
+    }
+    /** Like {@link #published(ClusterState, String, List)}, but also publishes the migrations in progress. */
+    static ApplyOutcome publishedWithMigrations(ClusterState state, String cause, List<Shard> shards) {
+        Optional<List<SlotMove>> open = Optional.of(state.operations().openMigrations());
+        return published(state, new SlotMapDelta(state.map().version() + 1, cause, shards, List.of(), open));
+    }
+    /** Appends a history event, which gets the new version of the slot map. */
+    ApplyOutcome withHistory(
+            long atMillis, String shard, RecordType event, String code, String text, Map<String, Long> stats) {
+        return new ApplyOutcome(state.withHistory(atMillis, shard, event, code, text, stats), delta, rejection);
     }
 
     /**

@@ -1,11 +1,10 @@
 package io.slotkeeper.core.raftlog;
 
-import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.map.SlotMove;
+import static io.slotkeeper.core.raftlog.Preconditions.requireBatch;
+import static io.slotkeeper.core.raftlog.Preconditions.requireBothActive;
+
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.SlotBatch;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
-import java.util.stream.Stream;
 
 /**
  * Sets a batch to {@link SlotBatch.State#ATOMIC}. Only stored logs contain this record.
@@ -16,32 +15,11 @@ import java.util.stream.Stream;
 public record AtomicMigrationStarted(long operation, int batch) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return ProposalSubject.batch(operation, batch);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Operation current = state.operations()
-                .find(operation, batch, SlotBatch.State.OPEN::equals)
-                .orElse(null);
-        if (current == null) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_OPERATION, "operation " + operation + " has no open batch " + batch);
-        }
-        SlotMove move = current.journal().batch(batch).orElseThrow().move();
-        if (!Stream.of(move.from(), move.to()).allMatch(shard -> isActive(state, shard))) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.WRONG_STATE, "shard " + move.from() + " or " + move.to() + " is not active");
-        }
-        return ApplyOutcome.unpublished(state.withOperations(
-                state.operations().replace(current.withJournal(current.journal().startAtomic(batch)))));
-    }
-
-    private static boolean isActive(ClusterState state, String shard) {
-        return state.map()
-                .shard(shard)
-                .filter(s -> s.state() == ShardState.ACTIVE)
-                .isPresent();
+    public ApplyOutcome change(ClusterState state) {
+        Operation current =
+                requireBatch(state, operation, batch, SlotBatch.State.OPEN::equals, "has no open batch " + batch);
+        requireBothActive(state, current.journal().batch(batch).orElseThrow().move());
+        return ApplyOutcome.unpublished(
+                state.withJournal(current, current.journal().startAtomic(batch)));
     }
 }

@@ -13,13 +13,9 @@ import java.util.Map;
  */
 public record BackupReported(String group, long goodMillis, String code, String text, long atMillis)
         implements SlotMapRecord {
-    @Override
-    public String subject() {
-        return "backup " + group + " " + goodMillis + " " + code;
-    }
 
     @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         ClusterState next = state.withMaintenance(state.maintenance().withGoodBackup(group, goodMillis));
         return ApplyOutcome.unpublished(
                 goodMillis > 0 ? next : next.withHistory(atMillis, group, type(), code, text, Map.of()));

@@ -1,8 +1,9 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.requireBatch;
+
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.SlotBatch;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 
 /**
  * Starts the copy phase of a batch. The target holds no keys of the batch's slots, and the source redirects no clients
@@ -17,22 +18,10 @@ import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 public record BatchCopyStarted(long operation, int batch) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return ProposalSubject.batch(operation, batch);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Operation current = state.operations()
-                .find(operation, batch, SlotBatch.State::canRollBack)
-                .orElse(null);
-        if (current == null) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.STALE_OPERATION,
-                    "operation " + operation + " has no batch " + batch + " that can be copied");
-        }
-        return ApplyOutcome.unpublished(state.withOperations(
-                state.operations().replace(current.withJournal(current.journal().copy(batch)))));
+    public ApplyOutcome change(ClusterState state) {
+        Operation current = requireBatch(
+                state, operation, batch, SlotBatch.State::canRollBack, "has no batch " + batch + " that can be copied");
+        return ApplyOutcome.unpublished(
+                state.withJournal(current, current.journal().copy(batch)));
     }
 }

@@ -1,10 +1,11 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.requireBatch;
+
 import io.slotkeeper.core.operation.CopyEnd;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.ReplicationPosition;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 
 /**
  * Hands over a batch whose keys were copied, and records its {@link CopyEnd}.
@@ -15,30 +16,14 @@ import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 public record BatchCutOver(BatchHandedOver handover, ReplicationPosition position) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return handover.subject();
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         long operation = handover.operation();
         int batch = handover.batch();
-        Operation current = state.operations()
-                .find(operation, batch, SlotBatch.State.COPYING::equals)
-                .orElse(null);
-        if (current == null) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_OPERATION, "operation " + operation + " is not copying batch " + batch);
-        }
+        Operation current =
+                requireBatch(state, operation, batch, SlotBatch.State.COPYING::equals, "is not copying batch " + batch);
         String target = current.journal().batch(batch).orElseThrow().move().to();
         CopyEnd end = new CopyEnd(
                 operation, batch, state.map().shard(target).orElseThrow().epoch(), position);
-        ApplyOutcome outcome = handover.applyTo(state);
-        ClusterState next = outcome.state();
-        return outcome.rejection().isPresent()
-                ? outcome
-                : ApplyOutcome.changed(
-                        next.withOperations(next.operations().with(end)),
-                        outcome.delta().orElseThrow());
+        return handover.change(state.withOperations(state.operations().with(end)));
     }
 }

@@ -1,9 +1,10 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.requireBatch;
+
 import io.slotkeeper.core.operation.MoveJournal;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.SlotBatch;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.function.Predicate;
 
 /**
@@ -17,23 +18,13 @@ import java.util.function.Predicate;
 public record BatchDirectionChanged(long operation, int batch, boolean rollBack) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return ProposalSubject.batch(operation, batch);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         Predicate<SlotBatch.State> expected =
                 rollBack ? SlotBatch.State::canRollBack : SlotBatch.State.TAKING_BACK::equals;
-        Operation current = state.operations().find(operation, batch, expected).orElse(null);
-        if (current == null) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.STALE_OPERATION,
-                    "operation " + operation + " has no batch " + batch + " that can change direction");
-        }
-        MoveJournal journal = current.journal();
-        MoveJournal next = rollBack ? journal.rollBack(batch) : journal.cancelRollback(batch);
-        return ApplyOutcome.unpublished(state.withOperations(state.operations().replace(current.withJournal(next))));
+        Operation current =
+                requireBatch(state, operation, batch, expected, "has no batch " + batch + " that can change direction");
+        MoveJournal next =
+                rollBack ? current.journal().rollBack(batch) : current.journal().cancelRollback(batch);
+        return ApplyOutcome.unpublished(state.withJournal(current, next));
     }
 }

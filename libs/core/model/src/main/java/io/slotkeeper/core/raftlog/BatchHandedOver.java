@@ -1,10 +1,12 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+import static io.slotkeeper.core.raftlog.Preconditions.requireBatch;
+import static io.slotkeeper.core.raftlog.Preconditions.requireBothActive;
+
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.Operation;
-import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.List;
@@ -21,39 +23,18 @@ import java.util.List;
 public record BatchHandedOver(long operation, int batch, long keys, long bytes) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return ProposalSubject.batch(operation, batch);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Operation current = state.operations()
-                .find(operation, batch, SlotBatch.State::canRollBack)
-                .orElse(null);
-        if (current == null) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_OPERATION, "operation " + operation + " has no open batch " + batch);
-        }
+    public ApplyOutcome change(ClusterState state) {
+        Operation current =
+                requireBatch(state, operation, batch, SlotBatch.State::canRollBack, "has no open batch " + batch);
         SlotMove move = current.journal().batch(batch).orElseThrow().move();
         Shard from = state.map().shard(move.from()).orElseThrow();
         Shard to = state.map().shard(move.to()).orElseThrow();
-        if (from.state() != ShardState.ACTIVE || to.state() != ShardState.ACTIVE) {
-            // A promotion in progress relies on the slot ownership in its command, so that ownership must not change.
-            return ApplyOutcome.rejected(
-                    state, RejectReason.WRONG_STATE, "shard " + from.id() + " or " + to.id() + " is not active");
-        }
-        if (!from.slots().union(to.slots()).containsAll(move.slots())) {
-            // The source shard was lost in the meantime, and its slots were reassigned to a third shard.
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.WRONG_STATE,
-                    "slots " + move.slots() + " no longer belong to shard " + from.id());
-        }
-        Operations next =
-                state.operations().replace(current.withJournal(current.journal().handOver(batch, keys, bytes)));
-        return MigrationMapChange.published(
-                state,
-                next,
+        requireBothActive(state, move);
+        // The source shard may have been lost in the meantime, and its slots reassigned to a third shard.
+        boolean owned = from.slots().union(to.slots()).containsAll(move.slots());
+        require(owned, RejectReason.WRONG_STATE, "slots " + move.slots() + " no longer belong to shard " + from.id());
+        return ApplyOutcome.publishedWithMigrations(
+                state.withJournal(current, current.journal().handOver(batch, keys, bytes)),
                 "SLOTS_MOVED",
                 List.of(
                         from.withSlots(from.slots().minus(move.slots())),

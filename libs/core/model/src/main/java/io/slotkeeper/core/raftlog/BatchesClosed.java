@@ -1,10 +1,12 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.requireOperation;
+
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
-import io.slotkeeper.core.operation.Operations;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+import io.slotkeeper.core.operation.SlotBatch;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Closes batches. No node has their slots in the IMPORTING or MIGRATING state any more, and all nodes know the owner:
@@ -20,32 +22,15 @@ public record BatchesClosed(long operation, List<Integer> batches) implements Sl
     }
 
     @Override
-    public String subject() {
-        return ProposalSubject.batch(operation, batches.get(0));
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Operation current = state.operations().find(operation).orElse(null);
-        if (current == null || !batches.stream().allMatch(number -> mayClose(current, number))) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.STALE_OPERATION,
-                    "operation " + operation + " has no batches " + batches + " that can be closed");
-        }
-        Operations next = state.operations()
-                .replace(current.withJournal(
-                        current.journal().close(batches, current.state() != OperationState.ABORTING)));
-        return next.openMigrations().equals(state.operations().openMigrations())
-                ? ApplyOutcome.unpublished(state.withOperations(next))
-                : MigrationMapChange.published(state, next, "MIGRATION_TAKEN_BACK", List.of());
-    }
-
-    private static boolean mayClose(Operation operation, int number) {
-        return operation
-                .journal()
-                .batch(number)
-                .filter(w -> w.state().canClose())
-                .isPresent();
+    public ApplyOutcome change(ClusterState state) {
+        Predicate<Operation> closable = found ->
+                batches.stream().allMatch(number -> found.journal().hasBatch(number, SlotBatch.State::canClose));
+        Operation current =
+                requireOperation(state, operation, closable, "has no batches " + batches + " that can be closed");
+        boolean retry = current.state() != OperationState.ABORTING;
+        ClusterState next = state.withJournal(current, current.journal().close(batches, retry));
+        return next.operations().openMigrations().equals(state.operations().openMigrations())
+                ? ApplyOutcome.unpublished(next)
+                : ApplyOutcome.publishedWithMigrations(next, "MIGRATION_TAKEN_BACK", List.of());
     }
 }

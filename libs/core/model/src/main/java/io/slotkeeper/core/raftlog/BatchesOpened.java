@@ -1,10 +1,12 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+import static io.slotkeeper.core.raftlog.Preconditions.requireOperation;
+
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
-import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.List;
 import java.util.Optional;
@@ -23,31 +25,20 @@ public record BatchesOpened(long operation, int firstBatch, List<SlotMove> moves
     }
 
     @Override
-    public String subject() {
-        return ProposalSubject.batch(operation, firstBatch);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Operation current = state.operations()
-                .find(operation)
-                .filter(o -> o.state() == OperationState.RUNNING && o.journal().nextBatch() == firstBatch)
-                .orElse(null);
-        if (current == null) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.STALE_OPERATION,
-                    "operation " + operation + " is not running, or has already opened batch " + firstBatch);
-        }
-        if (!moves.stream().allMatch(move -> isOwned(state, move))) {
-            return ApplyOutcome.rejected(state, RejectReason.SLOT_NOT_OWNED, "a slot is not owned by its source shard");
-        }
+    public ApplyOutcome change(ClusterState state) {
+        Operation current = requireOperation(
+                state,
+                operation,
+                found -> found.state() == OperationState.RUNNING
+                        && found.journal().nextBatch() == firstBatch,
+                "is not running, or has already opened batch " + firstBatch);
+        boolean owned = moves.stream().allMatch(move -> isOwned(state, move));
+        require(owned, RejectReason.SLOT_NOT_OWNED, "a slot is not owned by its source shard");
         try {
-            Operations next = state.operations()
-                    .replace(current.withJournal(current.journal().open(moves)));
-            return MigrationMapChange.published(state, next, "MIGRATION_STARTED", List.of());
+            ClusterState next = state.withJournal(current, current.journal().open(moves));
+            return ApplyOutcome.publishedWithMigrations(next, "MIGRATION_STARTED", List.of());
         } catch (IllegalArgumentException notPending) {
-            return ApplyOutcome.rejected(state, RejectReason.STALE_OPERATION, notPending.getMessage());
+            throw new Preconditions.Rejected(RejectReason.STALE_OPERATION, notPending.getMessage());
         }
     }
 

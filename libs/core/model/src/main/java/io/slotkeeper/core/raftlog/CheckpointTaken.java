@@ -1,12 +1,13 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.codec.AddedField;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.map.SlotMapDelta;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.List;
@@ -46,30 +47,20 @@ public record CheckpointTaken(
     }
 
     @Override
-    public String subject() {
-        return ProposalSubject.inSyncSet(shard);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Shard current = state.map().shard(shard).orElse(null);
-        if (current == null || current.epoch() != epoch || current.state() != ShardState.ACTIVE) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_EPOCH, "shard " + shard + " has changed since the checkpoint");
-        }
+    public ApplyOutcome change(ClusterState state) {
+        Shard current = require(
+                state.map().shard(shard).filter(known -> known.epoch() == epoch && known.state() == ShardState.ACTIVE),
+                RejectReason.STALE_EPOCH,
+                "shard " + shard + " has changed since the checkpoint");
         Checkpoint checkpoint = checkpoint();
         int acks = checkpoint.isProvisional()
                 ? state.map().acksOf(current).orElse(1)
                 : Math.max(1, checkpoint.members().size());
         ClusterState next = withBarInHistory(state, current).withInSyncSet(shard, checkpoint, acks);
-        if (next.map().inSyncSets().equals(state.map().inSyncSets())) {
-            return ApplyOutcome.unpublished(next);
-        }
-        SlotMapDelta delta = state.deltaOf(CODE, List.of(current));
-        return ApplyOutcome.changed(
-                next.withMap(delta)
-                        .withHistory(atMillis, shard, type(), CODE, describe(current), Map.of("acks", (long) acks)),
-                delta);
+        return next.map().inSyncSets().equals(state.map().inSyncSets())
+                ? ApplyOutcome.unpublished(next)
+                : ApplyOutcome.published(next, CODE, List.of(current))
+                        .withHistory(atMillis, shard, type(), CODE, describe(current), Map.of("acks", (long) acks));
     }
 
     private ClusterState withBarInHistory(ClusterState state, Shard current) {

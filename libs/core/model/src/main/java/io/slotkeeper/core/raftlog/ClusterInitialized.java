@@ -1,5 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.Map;
@@ -14,18 +16,11 @@ import java.util.Map;
 public record ClusterInitialized(String clusterId, ClusterSettings settings, long atMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return type().name();
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        if (state.initialized()) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.ALREADY_INITIALIZED,
-                    "the cluster is already initialized as " + state.clusterId());
-        }
+    public ApplyOutcome change(ClusterState state) {
+        require(
+                !state.initialized(),
+                RejectReason.ALREADY_INITIALIZED,
+                "the cluster is already initialized as " + state.clusterId());
         String text = "Cluster " + clusterId + " is configured for " + settings.shards() + " shards with "
                 + settings.replicas() + " replicas each.";
         return ApplyOutcome.unpublished(state.initializedAs(clusterId, settings)

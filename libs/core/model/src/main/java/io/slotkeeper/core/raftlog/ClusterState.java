@@ -8,6 +8,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMapDelta;
+import io.slotkeeper.core.operation.MoveJournal;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.Operations;
@@ -161,7 +162,11 @@ public record ClusterState(
      * primary.
      */
     public boolean mustWaitForElection(OperationPlan plan) {
-        return MembershipChange.mustWaitForElection(this, plan);
+        return plan.kind().isNodeOperation()
+                && (elections.containsKey(plan.shard())
+                        || plan.nodes().stream()
+                                .flatMap(node -> map.shardOf(node.id()).stream())
+                                .anyMatch(shard -> elections.containsKey(shard.id())));
     }
 
     /** Returns the epoch for the shard's next election. */
@@ -372,6 +377,14 @@ public record ClusterState(
         return edit(draft -> draft.operations = next);
     }
 
+    ClusterState withOperation(Operation changed) {
+        return withOperations(operations.replace(changed));
+    }
+
+    ClusterState withJournal(Operation operation, MoveJournal next) {
+        return withOperation(operation.withJournal(next));
+    }
+
     ClusterState withReplicaRoles(ReplicaRoles next) {
         return edit(draft -> draft.replicaRoles = next);
     }
@@ -417,10 +430,5 @@ public record ClusterState(
                 .withReplicaRoles(replicaRoles.withoutCheckpoint(shard))
                 .withMaintenance(maintenance.withoutShard(shard))
                 .withUnclaimedSlots(shard, SlotSet.empty());
-    }
-
-    /** Returns a slot map change that replaces the given shards. */
-    SlotMapDelta deltaOf(String cause, List<Shard> shards) {
-        return new SlotMapDelta(map.version() + 1, cause, shards, List.of());
     }
 }

@@ -1,7 +1,8 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.operation.CopyEnd;
-import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 
@@ -16,19 +17,11 @@ import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 public record CopyEndChanged(long operation, int batch, ReplicationPosition position) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return ProposalSubject.batch(operation, batch);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Operations operations = state.operations();
-        return operations
-                .copyEnd(operation, batch)
-                .map(end -> ApplyOutcome.unpublished(state.withOperations(operations.with(end.withPosition(position)))))
-                .orElseGet(() -> ApplyOutcome.rejected(
-                        state,
-                        RejectReason.STALE_OPERATION,
-                        "operation " + operation + " has no batch " + batch + " that has been cut over"));
+    public ApplyOutcome change(ClusterState state) {
+        CopyEnd end = require(
+                state.operations().copyEnd(operation, batch),
+                RejectReason.STALE_OPERATION,
+                "operation " + operation + " has no batch " + batch + " that has been cut over");
+        return ApplyOutcome.unpublished(state.withOperations(state.operations().with(end.withPosition(position))));
     }
 }

@@ -1,7 +1,9 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.requireUnchanged;
+
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+import io.slotkeeper.core.map.Shard;
 import java.util.List;
 
 /**
@@ -14,25 +16,13 @@ import java.util.List;
 public record DataBoundsChanged(String shard, DataBounds bounds) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "data bounds " + shard;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        boolean current = state.dataSets().containsKey(shard)
-                && state.map()
-                        .shard(shard)
-                        .filter(known -> known.epoch() == bounds.epoch())
-                        .isPresent();
-        if (!current) {
-            return ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "shard " + shard + " has just changed");
-        }
-        ClusterState next = state.withDataBounds(SortedMaps.with(state.dataBounds(), shard, bounds));
+    public ApplyOutcome change(ClusterState state) {
+        Shard current = requireUnchanged(
+                state, shard, bounds.epoch(), _ -> state.dataSets().containsKey(shard));
         List<NodeId> members = bounds.diverged().stream()
-                .filter(node ->
-                        state.map().shard(shard).orElseThrow().replica(node).isPresent())
+                .filter(node -> current.replica(node).isPresent())
                 .toList();
-        return ApplyOutcome.unpublished(next.withMembership(next.membership().join(members)));
+        return ApplyOutcome.unpublished(state.withDataBounds(SortedMaps.with(state.dataBounds(), shard, bounds))
+                .withMembership(state.membership().join(members)));
     }
 }

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+import static io.slotkeeper.core.raftlog.Preconditions.requireUnchanged;
+
 import io.slotkeeper.core.safety.DataSet;
 
 /**
@@ -13,18 +14,8 @@ import io.slotkeeper.core.safety.DataSet;
 public record DataSetChanged(String shard, long epoch, DataSet dataSet) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "data set " + shard;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        boolean current = state.map()
-                .shard(shard)
-                .filter(known -> known.epoch() == epoch && state.canHaveDataSet(known))
-                .isPresent();
-        return current
-                ? ApplyOutcome.unpublished(state.withDataSets(SortedMaps.with(state.dataSets(), shard, dataSet)))
-                : ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "shard " + shard + " has just changed");
+    public ApplyOutcome change(ClusterState state) {
+        requireUnchanged(state, shard, epoch, state::canHaveDataSet);
+        return ApplyOutcome.unpublished(state.withDataSets(SortedMaps.with(state.dataSets(), shard, dataSet)));
     }
 }

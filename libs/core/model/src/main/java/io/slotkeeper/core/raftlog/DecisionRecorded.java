@@ -13,12 +13,7 @@ import java.util.Map;
 public record DecisionRecorded(String shard, String code, String text, long atMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "note " + shard + " " + code + " " + text;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         return ApplyOutcome.unpublished(state.withHistory(atMillis, shard, type(), code, text, Map.of()));
     }
 }

@@ -1,5 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.Map;
@@ -17,19 +19,12 @@ public record DeclarationChanged(long revision, String name, Optional<String> va
         implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "declared";
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         Declared next = state.declared().with(name, value);
-        if (next.revision() != revision) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.WRONG_STATE,
-                    "another managed user, setting or function library was changed at the same time; try again");
-        }
+        require(
+                next.revision() == revision,
+                RejectReason.WRONG_STATE,
+                "another managed user, setting or function library was changed at the same time; try again");
         boolean removed =
                 value.filter(given -> !Declared.isRemoved(name, given)).isEmpty();
         String text = removed

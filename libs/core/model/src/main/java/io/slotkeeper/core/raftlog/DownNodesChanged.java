@@ -3,7 +3,6 @@ package io.slotkeeper.core.raftlog;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.map.SlotMapDelta;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -22,12 +21,7 @@ public record DownNodesChanged(String shard, List<NodeId> down) implements SlotM
     }
 
     @Override
-    public String subject() {
-        return "down " + shard;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         Optional<Shard> changed = state.map().shard(shard);
         if (changed.isEmpty()) {
             return ApplyOutcome.unpublished(state);
@@ -44,7 +38,7 @@ public record DownNodesChanged(String shard, List<NodeId> down) implements SlotM
         if (after.equals(before)) {
             return ApplyOutcome.unpublished(state);
         }
-        SlotMapDelta delta = state.deltaOf(before.containsAll(after) ? "NODE_UP" : "NODE_DOWN", List.of(changed.get()));
-        return ApplyOutcome.changed(state.withDownNodes(after).withMap(delta), delta);
+        String cause = before.containsAll(after) ? "NODE_UP" : "NODE_DOWN";
+        return ApplyOutcome.published(state.withDownNodes(after), cause, List.of(changed.get()));
     }
 }

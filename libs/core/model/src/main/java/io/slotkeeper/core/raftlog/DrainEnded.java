@@ -1,6 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
 import io.slotkeeper.core.map.NodeId;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -15,18 +16,13 @@ import java.util.Map;
 public record DrainEnded(NodeId node, String code, String text, long atMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "drain " + node;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         if (!state.maintenance().drained().containsKey(node)) {
             return ApplyOutcome.unpublished(state);
         }
         String shard = state.map().shardOf(node).map(s -> s.id()).orElse("");
         return ApplyOutcome.unpublished(
-                state.withMaintenance(state.maintenance().withoutDrained(node))
+                state.withMaintenance(state.maintenance().withoutDrained(List.of(node)))
                         .withHistory(atMillis, shard, type(), code, text, Map.of()));
     }
 }

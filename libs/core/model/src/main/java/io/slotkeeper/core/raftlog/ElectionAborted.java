@@ -1,8 +1,9 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.requireElection;
+
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.List;
 import java.util.Map;
 
@@ -22,25 +23,10 @@ public record ElectionAborted(String shard, long epoch, String code, String text
     public static final String CANDIDATE_CUT_OFF = "CANDIDATE_CUT_OFF";
 
     @Override
-    public String subject() {
-        return ProposalSubject.shard(shard);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Election election = state.elections().get(shard);
-        if (election == null || election.epoch() != epoch) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.NO_OPEN_ELECTION,
-                    "shard " + shard + " has no open election for epoch " + epoch);
-        }
-        Shard before = state.map().shard(shard).orElseThrow();
-        var delta = state.deltaOf(code, List.of(before.withState(ShardState.ACTIVE)));
-        return ApplyOutcome.changed(
-                state.withMap(delta)
-                        .withoutElection(shard)
-                        .withHistory(atMillis, shard, type(), code, text, Map.of("epoch", epoch)),
-                delta);
+    public ApplyOutcome change(ClusterState state) {
+        requireElection(state, shard, epoch);
+        Shard active = state.map().shard(shard).orElseThrow().withState(ShardState.ACTIVE);
+        return ApplyOutcome.published(state.withoutElection(shard), code, List.of(active))
+                .withHistory(atMillis, shard, type(), code, text, Map.of("epoch", epoch));
     }
 }

@@ -3,7 +3,6 @@ package io.slotkeeper.core.raftlog;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.map.SlotMapDelta;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,12 +21,7 @@ public record ExternalAddressChanged(String agent, Optional<Address> address, lo
     private static final String CODE = "OUTSIDE_ADDRESS_CHANGED";
 
     @Override
-    public String subject() {
-        return "outside " + agent;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         SortedMap<String, Address> outside = new TreeMap<>(state.map().externalAddresses());
         outside.remove(agent);
         address.ifPresent(known -> outside.put(agent, known));
@@ -40,11 +34,9 @@ public record ExternalAddressChanged(String agent, Optional<Address> address, lo
         List<Shard> shards = state.map().shards().stream()
                 .filter(shard -> shard.nodes().map(Node::agent).anyMatch(agent::equals))
                 .toList();
-        if (shards.isEmpty()) {
-            return ApplyOutcome.unpublished(updated.withHistory(atMillis, "", type(), CODE, text, Map.of()));
-        }
-        SlotMapDelta delta = updated.deltaOf(CODE, shards);
-        return ApplyOutcome.changed(
-                updated.withMap(delta).withHistory(atMillis, shards.get(0).id(), type(), CODE, text, Map.of()), delta);
+        return shards.isEmpty()
+                ? ApplyOutcome.unpublished(updated).withHistory(atMillis, "", type(), CODE, text, Map.of())
+                : ApplyOutcome.published(updated, CODE, shards)
+                        .withHistory(atMillis, shards.getFirst().id(), type(), CODE, text, Map.of());
     }
 }

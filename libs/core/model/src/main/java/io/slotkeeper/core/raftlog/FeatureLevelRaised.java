@@ -9,12 +9,7 @@ package io.slotkeeper.core.raftlog;
 public record FeatureLevelRaised(int level) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return type().name();
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         return ApplyOutcome.unpublished(state.withFeatureLevel(Math.max(level, state.featureLevel())));
     }
 }

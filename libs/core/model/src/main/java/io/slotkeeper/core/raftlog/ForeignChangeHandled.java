@@ -18,23 +18,12 @@ public record ForeignChangeHandled(Optional<ManagementModeChanged> mapUpdate, Li
     }
 
     @Override
-    public String subject() {
-        return type().name();
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        ApplyOutcome followed = mapUpdate.map(change -> change.applyTo(state)).orElse(ApplyOutcome.unpublished(state));
+    public ApplyOutcome change(ClusterState state) {
+        ApplyOutcome followed = mapUpdate.map(update -> update.change(state)).orElse(ApplyOutcome.unpublished(state));
         ClusterState next = followed.state();
-        Optional<ApplyOutcome.Rejection> rejection = followed.rejection();
         for (OperationStarted operation : operations) {
-            ApplyOutcome started = operation.applyTo(next);
-            next = started.state();
-            rejection = rejection.or(started::rejection);
+            next = operation.change(next).state();
         }
-        return rejection.isPresent()
-                ? ApplyOutcome.rejected(
-                        state, rejection.get().reason(), rejection.get().text())
-                : new ApplyOutcome(next, followed.delta(), Optional.empty());
+        return new ApplyOutcome(next, followed.delta(), Optional.empty());
     }
 }

@@ -1,5 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 
 /**
@@ -12,17 +14,12 @@ import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 public record GenerationStarted(long generation) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return type().name();
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        return generation > state.generation()
-                ? ApplyOutcome.unpublished(state.withGeneration(generation))
-                : ApplyOutcome.rejected(
-                        state,
-                        RejectReason.STALE_EPOCH,
-                        "coordinator generation " + state.generation() + " has already started");
+    public ApplyOutcome change(ClusterState state) {
+        long current = state.generation();
+        require(
+                generation > current,
+                RejectReason.STALE_EPOCH,
+                "coordinator generation " + current + " has already started");
+        return ApplyOutcome.unpublished(state.withGeneration(generation));
     }
 }

@@ -1,11 +1,12 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMapDelta;
-import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.List;
@@ -43,40 +44,30 @@ public record GroupChanged(
     }
 
     @Override
-    public String subject() {
-        return ProposalSubject.shard(group);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         SlotMap map = state.map();
-        if (!map.shards().isEmpty() && !map.isStandalone()) {
-            return ApplyOutcome.rejected(state, RejectReason.WRONG_STATE, "these coordinators manage a cluster");
+        require(
+                map.shards().isEmpty() || map.isStandalone(),
+                RejectReason.WRONG_STATE,
+                "these coordinators manage a cluster");
+        boolean unchanged =
+                map.shard(group).equals(before) && state.election(group).isEmpty();
+        require(unchanged, RejectReason.STALE_EPOCH, "group " + group + " has just changed");
+        boolean available = after.stream().flatMap(Shard::nodes).allMatch(node -> isAvailable(state, node));
+        require(available, RejectReason.UNKNOWN_NODE, "a node has just changed, or is in another group");
+        ClusterState next = state.withManagement(state.management().withAdopted(originalConfig));
+        if (after.isEmpty()) {
+            next = next.withDeclared(state.declared().afterRemovalOf(group));
         }
-        if (!map.shard(group).equals(before) || state.election(group).isPresent()) {
-            return ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "group " + group + " has just changed");
+        if (after.isEmpty() && before.isPresent()) {
+            // A group that returns under the same name must continue with higher epochs.
+            next = next.withElectedEpoch(group, state.nextElectionEpoch(before.get()));
         }
-        if (!after.stream().flatMap(Shard::nodes).allMatch(node -> isAvailable(state, node))) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.UNKNOWN_NODE, "a node has just changed, or is in another group");
-        }
+        List<String> removed = after.isEmpty() ? List.of(group) : List.of();
         SlotMapDelta delta = new SlotMapDelta(
-                map.version() + 1,
-                reason.code(),
-                after.stream().toList(),
-                after.isEmpty() ? List.of(group) : List.of());
-        ManagementState management = state.management().withAdopted(originalConfig);
-        Declared declared = state.declared();
-        ClusterState changed = state.withMap(delta)
-                .withManagement(management)
-                .withDeclared(after.isEmpty() ? declared.afterRemovalOf(group) : declared)
+                map.version() + 1, reason.code(), after.stream().toList(), removed);
+        return ApplyOutcome.published(next, delta)
                 .withHistory(atMillis, group, type(), reason.code(), reason.text(), Map.of());
-        // A group that returns under the same name must continue with higher epochs.
-        return ApplyOutcome.changed(
-                before.filter(shard -> after.isEmpty())
-                        .map(shard -> changed.withElectedEpoch(group, state.nextElectionEpoch(shard)))
-                        .orElse(changed),
-                delta);
     }
 
     private boolean isAvailable(ClusterState state, Node node) {

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.raftlog;
 
-import io.slotkeeper.core.map.SlotMapDelta;
+import io.slotkeeper.core.map.Shard;
 import java.util.List;
 import java.util.Map;
 
@@ -13,20 +13,14 @@ import java.util.Map;
  * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record InSyncSetEnded(String shard, String code, String text, long atMillis) implements SlotMapRecord {
-    @Override
-    public String subject() {
-        return ProposalSubject.inSyncSet(shard);
-    }
 
     @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         if (state.checkpoint(shard).isEmpty()) {
             return ApplyOutcome.unpublished(state);
         }
-        SlotMapDelta delta =
-                state.deltaOf(code, List.of(state.map().shard(shard).orElseThrow()));
-        return ApplyOutcome.changed(
-                state.withoutInSyncSet(shard).withMap(delta).withHistory(atMillis, shard, type(), code, text, Map.of()),
-                delta);
+        Shard current = state.map().shard(shard).orElseThrow();
+        return ApplyOutcome.published(state.withoutInSyncSet(shard), code, List.of(current))
+                .withHistory(atMillis, shard, type(), code, text, Map.of());
     }
 }

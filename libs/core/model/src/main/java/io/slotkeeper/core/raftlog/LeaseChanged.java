@@ -1,8 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
-import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+import static io.slotkeeper.core.raftlog.Preconditions.requireActive;
+
 import java.util.Map;
 
 /**
@@ -21,26 +20,8 @@ public record LeaseChanged(String shard, long epoch, long leaseMillis, String co
         implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return ProposalSubject.lease(shard);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Shard current = state.map().shard(shard).orElse(null);
-        if (current == null) {
-            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_SHARD, "there is no shard " + shard);
-        }
-        if (current.epoch() != epoch) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_EPOCH, "shard " + shard + " is at epoch " + current.epoch());
-        }
-        if (current.state() != ShardState.ACTIVE) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.WRONG_STATE,
-                    "shard " + shard + " is " + current.state().label());
-        }
+    public ApplyOutcome change(ClusterState state) {
+        requireActive(state, shard, epoch);
         return ApplyOutcome.unpublished(state.withWriteRules(state.writeRules().withLease(shard, leaseMillis))
                 .withHistory(atMillis, shard, type(), code, text, Map.of("leaseMillis", leaseMillis)));
     }

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
 import io.slotkeeper.core.map.NodeId;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -52,8 +53,10 @@ public record Maintenance(
         return new Maintenance(pauses, SortedMaps.with(drained, node, runId), goodBackups);
     }
 
-    Maintenance withoutDrained(NodeId node) {
-        return new Maintenance(pauses, SortedMaps.without(drained, node), goodBackups);
+    Maintenance withoutDrained(Collection<NodeId> nodes) {
+        SortedMap<NodeId, String> rest = new TreeMap<>(drained);
+        rest.keySet().removeAll(nodes);
+        return new Maintenance(pauses, rest, goodBackups);
     }
 
     Maintenance withGoodBackup(String group, long beganMillis) {

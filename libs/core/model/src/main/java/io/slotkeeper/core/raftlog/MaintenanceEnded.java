@@ -13,12 +13,7 @@ import java.util.Map;
 public record MaintenanceEnded(String shard, String code, long atMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "pause " + shard;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         if (!state.maintenance().pauses().containsKey(shard)) {
             return ApplyOutcome.unpublished(state);
         }

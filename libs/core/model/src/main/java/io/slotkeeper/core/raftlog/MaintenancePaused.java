@@ -1,7 +1,8 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.requireShard;
+
 import io.slotkeeper.core.map.ShardNames;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.Map;
 
 /**
@@ -17,14 +18,9 @@ public record MaintenancePaused(String shard, long forMillis, String reason, lon
     public static final String CODE = "MAINTENANCE_PAUSE";
 
     @Override
-    public String subject() {
-        return "pause " + shard;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        if (!shard.equals(Maintenance.CLUSTER) && state.map().shard(shard).isEmpty()) {
-            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_SHARD, "there is no shard " + shard);
+    public ApplyOutcome change(ClusterState state) {
+        if (!shard.equals(Maintenance.CLUSTER)) {
+            requireShard(state, shard);
         }
         String noun = ShardNames.noun(state.map());
         String text = "Automatic failovers and repairs of "

@@ -1,5 +1,8 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+import static io.slotkeeper.core.raftlog.Preconditions.requireRegistered;
+
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
@@ -58,33 +61,21 @@ public record ManagementModeChanged(
     }
 
     @Override
-    public String subject() {
-        return type().name();
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         ManagementState before = state.management();
-        if (before.mode() != from) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.WRONG_STATE,
-                    "the management mode has changed to " + before.mode().label());
-        }
-        if (to == ManagementMode.HANDING_BACK && state.operations().hasLive()) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.WRONG_STATE,
-                    "an operation has just started; wait for it to finish, or abort it");
-        }
-        if (state.map().version() != mapVersion || !state.elections().isEmpty()) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_EPOCH, "the slot map has just changed, or a primary is being elected");
-        }
-        if (!shards.stream().flatMap(Shard::nodes).allMatch(n -> state.nodes().containsKey(n.id()))) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.UNKNOWN_NODE, "a shard contains a node that is not registered");
-        }
+        require(
+                before.mode() == from,
+                RejectReason.WRONG_STATE,
+                "the management mode has changed to " + before.mode().label());
+        require(
+                to != ManagementMode.HANDING_BACK || !state.operations().hasLive(),
+                RejectReason.WRONG_STATE,
+                "an operation has just started; wait for it to finish, or abort it");
+        require(
+                state.map().version() == mapVersion && state.elections().isEmpty(),
+                RejectReason.STALE_EPOCH,
+                "the slot map has just changed, or a primary is being elected");
+        requireRegistered(state, shards, "a shard contains a node that is not registered");
         ManagementState after = to == ManagementMode.TAKING_OVER
                 ? new ManagementState(
                         to,
@@ -92,9 +83,10 @@ public record ManagementModeChanged(
                         from == ManagementMode.HANDING_BACK ? before.ownSettings() : new TreeMap<>())
                 : before.withMode(to);
         ClusterState changed = state.withManagement(after).withoutObsoleteDataSets();
-        return shards.isEmpty()
-                ? ApplyOutcome.unpublished(withHistoryEvent(changed))
+        ApplyOutcome outcome = shards.isEmpty()
+                ? ApplyOutcome.unpublished(changed)
                 : replaceShards(state.map().shards().isEmpty() ? withActualSize(changed) : changed);
+        return outcome.withHistory(atMillis, "", type(), reason.code(), reason.text(), Map.of());
     }
 
     private ApplyOutcome replaceShards(ClusterState state) {
@@ -107,12 +99,7 @@ public record ManagementModeChanged(
                 .map(Shard::id)
                 .filter(id -> !ids.contains(id))
                 .toList();
-        SlotMapDelta delta = new SlotMapDelta(map.version() + 1, reason.code(), different, removed);
-        return ApplyOutcome.changed(withHistoryEvent(state.withMap(delta)), delta);
-    }
-
-    private ClusterState withHistoryEvent(ClusterState state) {
-        return state.withHistory(atMillis, "", type(), reason.code(), reason.text(), Map.of());
+        return ApplyOutcome.published(state, new SlotMapDelta(map.version() + 1, reason.code(), different, removed));
     }
 
     /** Sets the desired size of a cluster that Slotkeeper did not form to its actual size. */

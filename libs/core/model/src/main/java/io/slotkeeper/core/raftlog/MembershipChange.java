@@ -58,20 +58,11 @@ final class MembershipChange {
                 .map(node -> node.agent() + " is already in a shard, or is no longer registered");
     }
 
-    /** Returns whether an affected shard has an open election, which has to finish first. */
-    static boolean mustWaitForElection(ClusterState state, OperationPlan plan) {
-        return plan.kind().isNodeOperation()
-                && (state.election(plan.shard()).isPresent()
-                        || plan.nodes().stream()
-                                .flatMap(node -> state.map().shardOf(node.id()).stream())
-                                .anyMatch(shard -> state.election(shard.id()).isPresent()));
-    }
-
     /** Applies the membership change. The caller has checked that the operation can start. */
     static ApplyOutcome begin(ClusterState state, OperationPlan plan) {
         if (plan.added().isPresent()) {
             Shard added = plan.added().get();
-            return changed(
+            return ApplyOutcome.published(
                     state.withMembership(state.membership()
                             .formShard(added.nodes().map(Node::id).toList())),
                     "SHARD_ADDED",
@@ -104,7 +95,8 @@ final class MembershipChange {
         List<Node> replicas = new ArrayList<>(shard.replicas());
         plan.nodes().forEach(node -> replicas.add(state.nodes().get(node.id())));
         Membership joined = state.membership().join(ids(plan.nodes()));
-        return changed(state.withMembership(joined), "REPLICA_ADDED", List.of(shard.withReplicas(replicas)));
+        return ApplyOutcome.published(
+                state.withMembership(joined), "REPLICA_ADDED", List.of(shard.withReplicas(replicas)));
     }
 
     private static ApplyOutcome retire(ClusterState state, List<Node> nodes, String cause) {
@@ -120,18 +112,10 @@ final class MembershipChange {
                         .filter(r -> !leaving.contains(r.id()))
                         .toList()))
                 .toList();
-        Maintenance maintenance = state.maintenance();
-        for (NodeId id : leaving) {
-            maintenance = maintenance.withoutDrained(id);
-        }
-        ClusterState without =
-                state.withMembership(state.membership().retire(leaving)).withMaintenance(maintenance);
-        return smaller.isEmpty() ? ApplyOutcome.unpublished(without) : changed(without, cause, smaller);
-    }
 
-    private static ApplyOutcome changed(ClusterState state, String cause, List<Shard> shards) {
-        var delta = state.deltaOf(cause, shards);
-        return ApplyOutcome.changed(state.withMap(delta), delta);
+        ClusterState without = state.withMembership(state.membership().retire(leaving))
+                .withMaintenance(state.maintenance().withoutDrained(leaving));
+        return smaller.isEmpty() ? ApplyOutcome.unpublished(without) : ApplyOutcome.published(without, cause, smaller);
     }
 
     private static boolean isPrimary(Shard shard, Node node) {

@@ -1,9 +1,12 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Marks a node that the operator is about to restart. The node is not promoted until it has restarted.
@@ -15,16 +18,9 @@ import java.util.Map;
 public record NodeDrained(NodeId node, String runId, long atMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "drain " + node;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Node known = state.nodes().get(node);
-        if (known == null) {
-            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_NODE, "there is no node " + node);
-        }
+    public ApplyOutcome change(ClusterState state) {
+        Node known = require(
+                Optional.ofNullable(state.nodes().get(node)), RejectReason.UNKNOWN_NODE, "there is no node " + node);
         String shard = state.map().shardOf(node).map(s -> s.id()).orElse("");
         String text = known.label() + " is drained for a restart: it will not be promoted until it"
                 + " has restarted and is in sync.";

@@ -1,5 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
@@ -14,19 +16,12 @@ import java.util.Map;
 public record NodeDropped(NodeId node, long atMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "node " + node;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         Node dropped = state.nodes().get(node);
         if (dropped == null) {
             return ApplyOutcome.unpublished(state);
         }
-        if (state.map().shardOf(node).isPresent()) {
-            return ApplyOutcome.rejected(state, RejectReason.WRONG_STATE, "node " + node + " is in a shard");
-        }
+        require(state.map().shardOf(node).isEmpty(), RejectReason.WRONG_STATE, "node " + node + " is in a shard");
         String text = "Node " + node.abbreviated() + " of agent " + dropped.agent()
                 + " is in no shard and is down, so it was unregistered.";
         ClusterState next = state.withoutNode(node);

@@ -13,12 +13,7 @@ import java.util.Map;
 public record NodeRegistered(Node node, long atMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "node " + node.id();
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         if (node.equals(state.nodes().get(node.id()))) {
             return ApplyOutcome.unpublished(state);
         }
@@ -28,11 +23,9 @@ public record NodeRegistered(Node node, long atMillis) implements SlotMapRecord 
         ClusterState registered = state.withNode(node);
         return state.map()
                 .shardOf(node.id())
-                .map(shard -> registered.deltaOf(code, List.of(shard.withNode(node))))
-                .map(delta -> ApplyOutcome.changed(
-                        registered.withMap(delta).withHistory(atMillis, "", type(), code, text, Map.of()), delta))
-                .orElseGet(() ->
-                        ApplyOutcome.unpublished(registered.withHistory(atMillis, "", type(), code, text, Map.of())));
+                .map(shard -> ApplyOutcome.published(registered, code, List.of(shard.withNode(node))))
+                .orElse(ApplyOutcome.unpublished(registered))
+                .withHistory(atMillis, "", type(), code, text, Map.of());
     }
 
     private String code(Node before) {

@@ -1,5 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.List;
@@ -12,15 +14,8 @@ import java.util.List;
 public record NodeRetired(NodeId node) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "retired " + node;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        if (state.map().shardOf(node).isPresent()) {
-            return ApplyOutcome.rejected(state, RejectReason.WRONG_STATE, "node " + node + " is in a shard");
-        }
+    public ApplyOutcome change(ClusterState state) {
+        require(state.map().shardOf(node).isEmpty(), RejectReason.WRONG_STATE, "node " + node + " is in a shard");
         return ApplyOutcome.unpublished(state.withMembership(state.membership().retire(List.of(node))));
     }
 }

@@ -1,5 +1,8 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+import static io.slotkeeper.core.raftlog.Preconditions.requireNoElection;
+
 import io.slotkeeper.core.operation.MoveJournal;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
@@ -28,28 +31,19 @@ public record OperationChanged(long id, OperationState expected, OperationStatus
         implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "operation " + id;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Operation operation = state.operations().find(id).orElse(null);
-        if (operation == null || operation.state() != expected || !isValidTransition(operation, state)) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.STALE_OPERATION,
-                    operation == null
-                            ? "there is no operation " + id
-                            : "operation " + id + " is " + operation.state().label() + " and cannot become "
-                                    + status.state().label());
-        }
+    public ApplyOutcome change(ClusterState state) {
+        Operation operation =
+                require(state.operations().find(id), RejectReason.STALE_OPERATION, "there is no operation " + id);
+        require(
+                operation.state() == expected && isValidTransition(operation, state),
+                RejectReason.STALE_OPERATION,
+                "operation " + id + " is " + operation.state().label() + " and cannot become "
+                        + status.state().label());
         boolean begins = expected == OperationState.QUEUED && status.state() == OperationState.RUNNING;
         Optional<String> obstacle = begins ? MembershipChange.obstacle(state, operation.plan()) : Optional.empty();
         boolean changesNodes = begins || status.state() == OperationState.ABORTED;
-        if (changesNodes && obstacle.isEmpty() && MembershipChange.mustWaitForElection(state, operation.plan())) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.WRONG_STATE, "an affected shard is changing its primary; try again");
+        if (changesNodes && obstacle.isEmpty()) {
+            requireNoElection(state, operation.plan());
         }
         OperationStatus next = obstacle.map(reason -> new OperationStatus(
                         OperationState.ABORTED,
@@ -64,7 +58,7 @@ public record OperationChanged(long id, OperationState expected, OperationStatus
         if (next.state() == OperationState.ABORTING || next.state() == OperationState.ABORTED) {
             changed = changed.withJournal(operation.journal().withoutPending());
         }
-        ClusterState updated = state.withOperations(state.operations().replace(changed))
+        ClusterState updated = state.withOperation(changed)
                 .withHistory(
                         atMillis, operation.plan().shard(), type(), next.code(), historyText(next), stats(changed));
         if (begins && obstacle.isEmpty()) {

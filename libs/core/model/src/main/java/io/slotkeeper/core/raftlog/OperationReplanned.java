@@ -1,9 +1,10 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.requireOperation;
+
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.Map;
 
 /**
@@ -17,23 +18,15 @@ import java.util.Map;
 public record OperationReplanned(long id, OperationPlan plan, long atMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "operation " + id;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Operation operation = state.operations()
-                .find(id)
-                .filter(o -> o.state() == OperationState.QUEUED || o.state() == OperationState.RUNNING)
-                .filter(o -> o.journal().batches().isEmpty())
-                .orElse(null);
-        if (operation == null) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_OPERATION, "operation " + id + " has ended, or is moving slots");
-        }
+    public ApplyOutcome change(ClusterState state) {
+        Operation operation = requireOperation(
+                state,
+                id,
+                found -> (found.state() == OperationState.QUEUED || found.state() == OperationState.RUNNING)
+                        && found.journal().batches().isEmpty(),
+                "has ended, or is moving slots");
         Operation next = operation.withPlan(plan, operation.journal().replanned(plan, state.map()));
-        return ApplyOutcome.unpublished(state.withOperations(state.operations().replace(next))
+        return ApplyOutcome.unpublished(state.withOperation(next)
                 .withHistory(
                         atMillis,
                         plan.shard(),

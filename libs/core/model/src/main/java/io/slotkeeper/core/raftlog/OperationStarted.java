@@ -1,5 +1,9 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+import static io.slotkeeper.core.raftlog.Preconditions.requireNoElection;
+import static io.slotkeeper.core.raftlog.Preconditions.requireShard;
+
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveJournal;
 import io.slotkeeper.core.operation.MoveSettings;
@@ -24,41 +28,21 @@ public record OperationStarted(long id, OperationPlan plan, MoveSettings setting
         implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return type().name();
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        if (id != state.operations().nextId()) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.STALE_OPERATION,
-                    "another operation was started at the same time; the next id is "
-                            + state.operations().nextId());
-        }
-        if (state.management().mode() != ManagementMode.IN_CHARGE) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.WRONG_STATE,
-                    "Slotkeeper does not move slots while its management mode is "
-                            + state.management().mode().label());
-        }
-        Optional<String> unknown = plan.moves().stream()
-                .map(SlotMove::to)
-                .filter(shard -> state.map().shard(shard).isEmpty() && !isAdded(shard))
-                .findFirst();
-        if (unknown.isPresent()) {
-            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_SHARD, "there is no shard " + unknown.get());
-        }
+    public ApplyOutcome change(ClusterState state) {
+        long nextId = state.operations().nextId();
+        require(
+                id == nextId,
+                RejectReason.STALE_OPERATION,
+                "another operation was started at the same time; the next id is " + nextId);
+        ManagementMode mode = state.management().mode();
+        require(
+                mode == ManagementMode.IN_CHARGE,
+                RejectReason.WRONG_STATE,
+                "Slotkeeper does not move slots while its management mode is " + mode.label());
+        plan.moves().stream().map(SlotMove::to).filter(to -> !isAdded(to)).forEach(to -> requireShard(state, to));
         Optional<String> obstacle = MembershipChange.obstacle(state, plan);
-        if (obstacle.isPresent()) {
-            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_NODE, obstacle.get());
-        }
-        if (MembershipChange.mustWaitForElection(state, plan)) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.WRONG_STATE, "an affected shard is changing its primary; try again");
-        }
+        require(obstacle.isEmpty(), RejectReason.UNKNOWN_NODE, obstacle.orElse(""));
+        requireNoElection(state, plan);
         Operation operation =
                 new Operation(id, plan, settings, initialStatus(state), MoveJournal.of(plan, state.map()), atMillis, 0);
         ClusterState updated = state.withOperations(state.operations().plus(operation))

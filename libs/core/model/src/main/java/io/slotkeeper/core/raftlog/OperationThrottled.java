@@ -1,8 +1,11 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Changes the throttle of an operation.
@@ -14,22 +17,14 @@ import java.util.Map;
 public record OperationThrottled(long id, long keysPerSecond, long atMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "throttle " + id;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
+        Optional<Operation> live = state.operations().find(id).filter(Operation::isLive);
         Operation operation =
-                state.operations().find(id).filter(Operation::isLive).orElse(null);
-        if (operation == null) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_OPERATION, "there is no operation " + id + " in progress");
-        }
+                require(live, RejectReason.STALE_OPERATION, "there is no operation " + id + " in progress");
         Operation tuned = operation.withSettings(operation.settings().withKeysPerSecond(keysPerSecond));
         String text = "Operation " + id + " is "
                 + (keysPerSecond == 0 ? "no longer throttled." : "throttled to " + keysPerSecond + " keys per second.");
-        return ApplyOutcome.unpublished(state.withOperations(state.operations().replace(tuned))
+        return ApplyOutcome.unpublished(state.withOperation(tuned)
                 .withHistory(
                         atMillis,
                         operation.plan().shard(),

@@ -10,12 +10,7 @@ package io.slotkeeper.core.raftlog;
 public record PauseTimeUpdated(String shard, long remainingMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "count " + shard;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         Maintenance.Pause pause = state.maintenance().pauses().get(shard);
         return ApplyOutcome.unpublished(
                 pause == null

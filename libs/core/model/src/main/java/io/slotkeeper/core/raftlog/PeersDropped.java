@@ -1,8 +1,9 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.requireUnchanged;
+
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.List;
 
 /**
@@ -19,21 +20,13 @@ public record PeersDropped(String shard, long epoch, List<NodeId> nodes) impleme
     }
 
     @Override
-    public String subject() {
-        return ProposalSubject.lease(shard);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        boolean current = state.map()
-                .shard(shard)
-                .filter(known -> known.epoch() == epoch && known.state() == ShardState.ACTIVE)
-                .filter(known ->
-                        nodes.stream().allMatch(node -> known.replica(node).isPresent()))
-                .isPresent();
-        return current
-                ? ApplyOutcome.unpublished(
-                        state.withMembership(state.membership().join(nodes)))
-                : ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "shard " + shard + " has just changed");
+    public ApplyOutcome change(ClusterState state) {
+        requireUnchanged(
+                state,
+                shard,
+                epoch,
+                known -> known.state() == ShardState.ACTIVE
+                        && nodes.stream().allMatch(node -> known.replica(node).isPresent()));
+        return ApplyOutcome.unpublished(state.withMembership(state.membership().join(nodes)));
     }
 }

@@ -1,9 +1,10 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.requireElection;
+
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,30 +25,17 @@ public record PrimaryActivated(String shard, long epoch, Map<String, Long> stats
     }
 
     @Override
-    public String subject() {
-        return ProposalSubject.shard(shard);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Election election = state.elections().get(shard);
-        if (election == null || election.epoch() != epoch) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.NO_OPEN_ELECTION,
-                    "shard " + shard + " has no open election for epoch " + epoch);
-        }
+    public ApplyOutcome change(ClusterState state) {
+        Election election = requireElection(state, shard, epoch);
         Shard before = state.map().shard(shard).orElseThrow();
         Shard after = before.withPrimary(election.candidate(), epoch);
-        var delta = state.deltaOf(election.cause(), List.of(after));
+
         // The other replicas do not follow the new primary yet, so its writes must not depend on them.
         WriteRules rules = state.writeRules().withNoReplicasRequired(shard);
-        return ApplyOutcome.changed(
-                restartInSyncSet(state.withMap(delta).withWriteRules(rules), election)
-                        .withoutElection(shard)
-                        .withHistory(
-                                atMillis, shard, type(), election.cause(), historyText(before.primary(), after), stats),
-                delta);
+        ClusterState next =
+                restartInSyncSet(state.withWriteRules(rules), election).withoutElection(shard);
+        return ApplyOutcome.published(next, election.cause(), List.of(after))
+                .withHistory(atMillis, shard, type(), election.cause(), historyText(before.primary(), after), stats);
     }
 
     /**

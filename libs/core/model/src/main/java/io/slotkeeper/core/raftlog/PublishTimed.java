@@ -15,12 +15,7 @@ public record PublishTimed(String shard, long epoch, long publishMicros) impleme
     private static final String STAT = "publishMicros";
 
     @Override
-    public String subject() {
-        return "timing " + shard + " " + epoch;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         List<HistoryEntry> history = new ArrayList<>(state.history());
         for (int i = history.size() - 1; i >= 0; i--) {
             if (isUntimedPromotion(history.get(i))) {

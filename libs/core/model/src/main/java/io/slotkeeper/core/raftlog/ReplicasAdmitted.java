@@ -15,12 +15,7 @@ public record ReplicasAdmitted(String shard, List<NodeId> nodes) implements Slot
     }
 
     @Override
-    public String subject() {
-        return ProposalSubject.lease(shard);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         // A node may have diverged since the proposal.
         List<NodeId> diverged = state.replicaRoles().diverged(shard);
         List<NodeId> peers =

@@ -1,8 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
-import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+import static io.slotkeeper.core.raftlog.Preconditions.requireActive;
+
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -23,26 +22,8 @@ public record ReplicasRequired(String shard, long epoch, int required, String co
     public static final int UNMANAGED = -1;
 
     @Override
-    public String subject() {
-        return "replicas " + shard;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Shard current = state.map().shard(shard).orElse(null);
-        if (current == null) {
-            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_SHARD, "there is no shard " + shard);
-        }
-        if (current.epoch() != epoch) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_EPOCH, "shard " + shard + " is at epoch " + current.epoch());
-        }
-        if (current.state() != ShardState.ACTIVE) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.WRONG_STATE,
-                    "shard " + shard + " is " + current.state().label());
-        }
+    public ApplyOutcome change(ClusterState state) {
+        requireActive(state, shard, epoch);
         OptionalLong wanted = required < 0 ? OptionalLong.empty() : OptionalLong.of(required);
         return ApplyOutcome.unpublished(state.withWriteRules(state.writeRules().withRequiredReplicas(shard, wanted))
                 .withHistory(atMillis, shard, type(), code, text, Map.of("required", (long) required)));

@@ -14,13 +14,9 @@ import java.util.TreeSet;
  * @param targeted true if a Sentinel client was directed to the node; false if its clients have been disconnected
  */
 public record SentinelTargetChanged(NodeId node, boolean targeted) implements SlotMapRecord {
-    @Override
-    public String subject() {
-        return "sentinel " + node.hex();
-    }
 
     @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         Set<NodeId> targets = new TreeSet<>(state.sentinelTargets());
         if (targeted) {
             targets.add(node);

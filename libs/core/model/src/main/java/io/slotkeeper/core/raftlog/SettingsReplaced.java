@@ -22,12 +22,7 @@ public record SettingsReplaced(String shard, SortedMap<NodeId, OwnSettings> ownS
     }
 
     @Override
-    public String subject() {
-        return "settings " + shard;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         return ApplyOutcome.unpublished(state.withManagement(state.management().withOwnSettings(ownSettings))
                 .withHistory(atMillis, shard, type(), "SETTINGS_REPLACED", text, Map.of()));
     }

@@ -1,5 +1,8 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+import static io.slotkeeper.core.raftlog.Preconditions.requireShard;
+
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
@@ -16,31 +19,19 @@ import java.util.Map;
 public record ShardFormed(String shard, long tookMillis, long atMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return ProposalSubject.shard(shard);
-    }
+    public ApplyOutcome change(ClusterState state) {
+        Shard forming = requireShard(state, shard);
+        require(
+                forming.state() == ShardState.FORMING,
+                RejectReason.WRONG_STATE,
+                "shard " + shard + " is already " + forming.state().label());
 
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Shard forming = state.map().shard(shard).orElse(null);
-        if (forming == null) {
-            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_SHARD, "there is no shard " + shard);
-        }
-        if (forming.state() != ShardState.FORMING) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.WRONG_STATE,
-                    "shard " + shard + " is already " + forming.state().label());
-        }
-        var delta = state.deltaOf("SHARD_FORMED", List.of(forming.withState(ShardState.ACTIVE)));
         String text = (forming.isStandalone()
                         ? "Group " + shard + " serves"
                         : "Shard " + shard + " serves slots " + forming.slots())
                 + " from " + forming.primary().address() + " with "
                 + forming.replicas().size() + " replicas.";
-        return ApplyOutcome.changed(
-                state.withMap(delta)
-                        .withHistory(atMillis, shard, type(), "SHARD_FORMED", text, Map.of("tookMillis", tookMillis)),
-                delta);
+        return ApplyOutcome.published(state, "SHARD_FORMED", List.of(forming.withState(ShardState.ACTIVE)))
+                .withHistory(atMillis, shard, type(), "SHARD_FORMED", text, Map.of("tookMillis", tookMillis));
     }
 }

@@ -1,5 +1,8 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.isActive;
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
@@ -27,38 +30,21 @@ public record ShardReassigned(String shard, long epoch, SortedMap<String, SlotSe
     }
 
     @Override
-    public String subject() {
-        return ProposalSubject.shard(shard);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Shard lost = state.map().shard(shard).orElse(null);
-        if (lost == null || !targets.keySet().stream().allMatch(id -> isActive(state, id))) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.UNKNOWN_SHARD,
-                    "shard " + shard + " no longer exists, or one of " + targets.keySet() + " is not active");
-        }
+    public ApplyOutcome change(ClusterState state) {
+        Shard lost = require(
+                state.map().shard(shard).filter(_ -> targets.keySet().stream().allMatch(id -> isActive(state, id))),
+                RejectReason.UNKNOWN_SHARD,
+                "shard " + shard + " no longer exists, or one of " + targets.keySet() + " is not active");
         SlotSet given = targets.values().stream().reduce(SlotSet.empty(), SlotSet::union);
-        if (lost.epoch() != epoch || !given.equals(lost.slots())) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_EPOCH, "shard " + shard + " has changed since the decision");
-        }
-        if (lost.state() != ShardState.ACTIVE || targets.containsKey(shard)) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.WRONG_STATE,
-                    "shard " + shard + " is " + lost.state().label());
-        }
-        return applyTo(state, lost);
-    }
+        require(
+                lost.epoch() == epoch && given.equals(lost.slots()),
+                RejectReason.STALE_EPOCH,
+                "shard " + shard + " has changed since the decision");
+        require(
+                lost.state() == ShardState.ACTIVE && !targets.containsKey(shard),
+                RejectReason.WRONG_STATE,
+                "shard " + shard + " is " + lost.state().label());
 
-    private static boolean isActive(ClusterState state, String id) {
-        return state.map().shard(id).filter(s -> s.state() == ShardState.ACTIVE).isPresent();
-    }
-
-    private ApplyOutcome applyTo(ClusterState state, Shard lost) {
         List<Shard> changed = new ArrayList<>();
         changed.add(lost.withSlots(SlotSet.empty()).withState(ShardState.LOST));
         ClusterState next = state;
@@ -70,13 +56,12 @@ public record ShardReassigned(String shard, long epoch, SortedMap<String, SlotSe
         }
         next = next.withUnclaimedSlots(shard, SlotSet.empty())
                 .withWriteRules(state.writeRules().withNoReplicasRequired(shard));
-        var delta = state.deltaOf("SHARD_LOST", changed);
+
         String text =
                 "All nodes of shard " + shard + " are down. Its " + lost.slots().size() + " slots were reassigned to "
                         + String.join(", ", targets.keySet()) + " without their keys.";
-        return ApplyOutcome.changed(
-                next.withMap(delta).withHistory(atMillis, shard, type(), "SHARD_LOST", text, Map.of("slots", (long)
-                        lost.slots().size())),
-                delta);
+        return ApplyOutcome.published(next, "SHARD_LOST", changed)
+                .withHistory(atMillis, shard, type(), "SHARD_LOST", text, Map.of("slots", (long)
+                        lost.slots().size()));
     }
 }

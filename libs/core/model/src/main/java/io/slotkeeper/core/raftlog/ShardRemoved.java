@@ -1,5 +1,8 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+import static io.slotkeeper.core.raftlog.Preconditions.requireShard;
+
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -19,23 +22,15 @@ import java.util.Map;
 public record ShardRemoved(String shard, String code, long atMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return ProposalSubject.shard(shard);
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Shard removed = state.map().shard(shard).orElse(null);
-        if (removed == null) {
-            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_SHARD, "there is no shard " + shard);
-        }
+    public ApplyOutcome change(ClusterState state) {
+        Shard removed = requireShard(state, shard);
         boolean migrating = state.operations()
                 .batches()
                 .anyMatch(w -> w.move().from().equals(shard) || w.move().to().equals(shard));
-        if (!removed.slots().isEmpty() || migrating || state.election(shard).isPresent()) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.WRONG_STATE, "shard " + shard + " has slots, or is changing its primary");
-        }
+        require(
+                removed.slots().isEmpty() && !migrating && state.election(shard).isEmpty(),
+                RejectReason.WRONG_STATE,
+                "shard " + shard + " has slots, or is changing its primary");
         SlotMapDelta delta = new SlotMapDelta(state.map().version() + 1, code, List.of(), List.of(shard));
         boolean wasFormed = removed.state() != ShardState.FORMING;
         String text = "Shard " + shard + " was removed from the cluster; its nodes are "
@@ -44,10 +39,7 @@ public record ShardRemoved(String shard, String code, long atMillis) implements 
         Membership before = state.membership();
         ClusterState next = state.withoutDecisionsAbout(shard)
                 .withMembership(wasFormed ? before.retire(nodes) : before.returnToSpares(nodes));
-        for (Node node : removed.nodes().toList()) {
-            next = next.withMaintenance(next.maintenance().withoutDrained(node.id()));
-        }
-        return ApplyOutcome.changed(
-                next.withMap(delta).withHistory(atMillis, shard, type(), code, text, Map.of()), delta);
+        next = next.withMaintenance(next.maintenance().withoutDrained(nodes));
+        return ApplyOutcome.published(next, delta).withHistory(atMillis, shard, type(), code, text, Map.of());
     }
 }

@@ -1,8 +1,10 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.requireRegistered;
+import static io.slotkeeper.core.raftlog.Preconditions.requireUnplanned;
+
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.List;
 import java.util.Map;
 
@@ -21,27 +23,12 @@ public record ShardsPlanned(List<Shard> shards, long atMillis) implements SlotMa
     }
 
     @Override
-    public String subject() {
-        return type().name();
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        if (!state.map().shards().isEmpty()) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.ALREADY_PLANNED,
-                    "the shards are already planned; the slot map is at version "
-                            + state.map().version());
-        }
-        if (!shards.stream().flatMap(Shard::nodes).allMatch(n -> state.nodes().containsKey(n.id()))) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.UNKNOWN_NODE, "the plan names a node that is not registered");
-        }
-        var delta = state.deltaOf("FORMATION_PLANNED", shards);
+    public ApplyOutcome change(ClusterState state) {
+        requireUnplanned(state.map());
+        requireRegistered(state, shards, "the plan names a node that is not registered");
         String text = shards.size() + " shards are placed on "
                 + shards.stream().flatMap(Shard::nodes).count() + " nodes.";
-        return ApplyOutcome.changed(
-                state.withMap(delta).withHistory(atMillis, "", type(), "FORMATION_PLANNED", text, Map.of()), delta);
+        return ApplyOutcome.published(state, "FORMATION_PLANNED", shards)
+                .withHistory(atMillis, "", type(), "FORMATION_PLANNED", text, Map.of());
     }
 }

@@ -1,5 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
@@ -19,16 +21,12 @@ public record SiteActivated(long generation, long atMillis) implements SlotMapRe
     private static final long EPOCH_LEAD = 1000;
 
     @Override
-    public String subject() {
-        return type().name();
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         Sites sites = state.sites();
-        if (sites.role() == Sites.Role.ACTIVE || generation <= state.generation()) {
-            return ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "these coordinators are active already");
-        }
+        require(
+                sites.role() != Sites.Role.ACTIVE && generation > state.generation(),
+                RejectReason.STALE_EPOCH,
+                "these coordinators are active already");
         ClusterState next = state.edit(draft -> {
             draft.map = settled(state.map());
             draft.elections = new TreeMap<>();

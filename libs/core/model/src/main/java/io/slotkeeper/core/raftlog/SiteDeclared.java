@@ -6,13 +6,9 @@ package io.slotkeeper.core.raftlog;
  * @param withCoordinators whether that site has its own coordinators
  */
 public record SiteDeclared(String zone, boolean withCoordinators) implements SlotMapRecord {
-    @Override
-    public String subject() {
-        return type().name();
-    }
 
     @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         Sites sites = state.sites();
         return ApplyOutcome.unpublished(state.withSites(
                 new Sites(zone, withCoordinators || sites.twoGroups(), sites.role(), sites.generation())));

@@ -1,7 +1,8 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.requireUnplanned;
+
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.Map;
 
 /**
@@ -13,19 +14,8 @@ import java.util.Map;
 public record SizeChanged(ClusterSettings settings, long atMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return type().name();
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        if (!state.map().shards().isEmpty()) {
-            return ApplyOutcome.rejected(
-                    state,
-                    RejectReason.ALREADY_PLANNED,
-                    "the shards are already planned; the slot map is at version "
-                            + state.map().version());
-        }
+    public ApplyOutcome change(ClusterState state) {
+        requireUnplanned(state.map());
         String text = "The cluster is now configured for " + settings.shards() + " shards with " + settings.replicas()
                 + " replicas each.";
         return ApplyOutcome.unpublished(state.initializedAs(state.clusterId(), settings)

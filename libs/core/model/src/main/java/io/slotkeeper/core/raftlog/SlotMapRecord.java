@@ -1,5 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
+import java.util.Optional;
+
 /**
  * An entry of the Raft log. Each record type defines how it changes the state. Applying a record is deterministic, and
  * a record whose preconditions no longer hold is rejected without any effect.
@@ -75,8 +77,22 @@ public sealed interface SlotMapRecord
      * proposes no other record with the same subject, because that record would be based on stale state. The subject is
      * not stored.
      */
-    String subject();
+    default String subject() {
+        return ProposalSubject.of(this);
+    }
 
     /** Applies this record to the previous state. This is a pure function. */
-    ApplyOutcome applyTo(ClusterState state);
+    default ApplyOutcome applyTo(ClusterState state) {
+        try {
+            return change(state);
+        } catch (Preconditions.Rejected rejected) {
+            return new ApplyOutcome(
+                    state,
+                    Optional.empty(),
+                    Optional.of(new ApplyOutcome.Rejection(rejected.reason, rejected.getMessage())));
+        }
+    }
+
+    /** Implements {@link #applyTo}, and throws if one of the {@link Preconditions} fails. Only records call this method. */
+    ApplyOutcome change(ClusterState state);
 }

@@ -1,5 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
@@ -15,24 +17,16 @@ import java.util.Map;
 public record SlotsSkipped(long operation, SlotMove move, long atMillis) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "skip " + operation + " " + move.slots();
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Operation current = state.operations().find(operation).orElse(null);
-        if (current == null) {
-            return ApplyOutcome.rejected(state, RejectReason.STALE_OPERATION, "there is no operation " + operation);
-        }
+    public ApplyOutcome change(ClusterState state) {
+        Operation current = require(
+                state.operations().find(operation), RejectReason.STALE_OPERATION, "there is no operation " + operation);
         try {
             Operation next = current.withJournal(current.journal().skip(move));
             String text = "Slots " + move.slots() + " stay in shard " + move.from() + " because they hold big keys.";
-            return ApplyOutcome.unpublished(state.withOperations(
-                            state.operations().replace(next))
+            return ApplyOutcome.unpublished(state.withOperation(next)
                     .withHistory(atMillis, move.from(), type(), "BIG_KEY", text, Map.of("operation", operation)));
         } catch (IllegalArgumentException notPending) {
-            return ApplyOutcome.rejected(state, RejectReason.STALE_OPERATION, notPending.getMessage());
+            throw new Preconditions.Rejected(RejectReason.STALE_OPERATION, notPending.getMessage());
         }
     }
 }

@@ -10,12 +10,7 @@ import io.slotkeeper.core.slot.SlotSet;
 public record SlotsTaken(String shard) implements SlotMapRecord {
 
     @Override
-    public String subject() {
-        return "taken " + shard;
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         return ApplyOutcome.unpublished(state.withUnclaimedSlots(shard, SlotSet.empty()));
     }
 }

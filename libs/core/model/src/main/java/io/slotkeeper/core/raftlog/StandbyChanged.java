@@ -1,5 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
@@ -15,17 +17,10 @@ import java.util.Map;
  * @param atMillis wall-clock time, in milliseconds since 1970
  */
 public record StandbyChanged(NodeId node, boolean standby, long atMillis) implements SlotMapRecord {
-    @Override
-    public String subject() {
-        return "standby " + node;
-    }
 
     @Override
-    public ApplyOutcome applyTo(ClusterState state) {
-        Shard shard = state.map().shardOf(node).orElse(null);
-        if (shard == null) {
-            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_NODE, "node " + node + " is in no shard");
-        }
+    public ApplyOutcome change(ClusterState state) {
+        Shard shard = require(state.map().shardOf(node), RejectReason.UNKNOWN_NODE, "node " + node + " is in no shard");
         ClusterState next = state.withReplicaRoles(state.replicaRoles().withStandby(node, standby));
         if (!standby && shard.replica(node).isPresent()) {
             next = next.withMembership(next.membership().join(List.of(node)));

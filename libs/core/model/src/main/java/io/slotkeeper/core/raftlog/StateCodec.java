@@ -25,135 +25,70 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
-/** The versioned binary encoding of the whole state, used for Raft snapshots. Stateless. */
+/**
+ * The versioned binary encoding of the whole state, used for Raft snapshots. Stateless.
+ *
+ * <p>Format 1 has the cluster ID, the settings and the {@link Body}. Each later format appends one of the {@link #SECTIONS}. A state is
+ * written in the oldest format that can represent it.
+ */
 public final class StateCodec {
-    private static final int FORMAT = 1;
-    /** Format 1, followed by the external addresses. Written only if a node has such an address. */
-    private static final int WITH_EXTERNAL_ADDRESSES = 2;
-    /**
-     * Format 1, followed by the external addresses, the lease durations and the managed configuration. Written only if
-     * the managed configuration has ever been changed.
-     */
-    private static final int WITH_DECLARED = 3;
-    /** Format 3, followed by the {@link CopyEnd}s. Written only during a cutover. */
-    private static final int WITH_COPY_ENDS = 4;
-
-    /** Format 4, followed by the {@link ClientState}. Written only if that is not empty. */
-    private static final int WITH_CLIENT_STATE = 5;
-
-    /** Format 5, followed by the {@link ReplicaState}. Written only if that is not empty. */
-    private static final int WITH_REPLICA_STATE = 6;
-
-    /** Format 6, followed by the feature level. Written only if one is committed. */
-    private static final int WITH_FEATURE_LEVEL = 7;
-
-    /** Format 7, followed by the {@link DataSets}. Written only if a shard has one. */
-    private static final int WITH_DATA_SETS = 8;
-
-    /** Format 8, followed by the {@link AllSafeguards}. Written only if a checkpoint has any. */
-    private static final int WITH_SAFEGUARDS = 9;
-
-    /** Format 9, followed by the times of the good backups. Written only if a backup was reported. */
-    private static final int WITH_BACKUPS = 10;
-
-    /** Format 10, followed by the {@link AllOwnSettings}. Written only if a node has any. */
-    private static final int WITH_OWN_SETTINGS = 11;
-
-    /** Format 11, followed by the {@link AllDataBounds}. Written only if a shard has any. */
-    private static final int WITH_DATA_BOUNDS = 12;
-
-    private static final int WITH_SITES = 13;
+    /** The sections of the formats 2, 3 and so on. A format has its own section, and all before it. */
+    private static final List<Section<?>> SECTIONS = List.of(
+            new Section<>(
+                    ExternalAddresses.class,
+                    state -> new ExternalAddresses(state.map().externalAddresses()),
+                    (read, state) -> state.withExternalAddresses(read.byAgent)),
+            new Section<>(Declared.class, ClusterState::declared, (declared, state) -> state.withDeclared(declared)),
+            new Section<>(
+                    CopyEnds.class, state -> new CopyEnds(state.operations().copyEnds()), CopyEnds::addTo),
+            new Section<>(ClientState.class, ClientState::of, ClientState::addTo),
+            new Section<>(ReplicaState.class, ReplicaState::of, ReplicaState::addTo),
+            new Section<>(
+                    Level.class,
+                    state -> new Level(state.featureLevel()),
+                    (read, state) -> state.withFeatureLevel(read.level)),
+            new Section<>(
+                    DataSets.class,
+                    state -> new DataSets(state.dataSets()),
+                    (read, state) -> state.withDataSets(read.byShard)),
+            new Section<>(AllSafeguards.class, AllSafeguards::of, AllSafeguards::addTo),
+            new Section<>(
+                    Backups.class,
+                    state -> new Backups(state.maintenance().goodBackups()),
+                    (read, state) -> state.withMaintenance(state.maintenance().withGoodBackups(read.byGroup))),
+            new Section<>(
+                    AllOwnSettings.class,
+                    state -> new AllOwnSettings(state.management().ownSettings()),
+                    (read, state) -> state.withManagement(state.management().withOwnSettings(read.byNode))),
+            new Section<>(
+                    AllDataBounds.class,
+                    state -> new AllDataBounds(state.dataBounds()),
+                    (read, state) -> state.withDataBounds(read.byShard)),
+            new Section<>(Sites.class, ClusterState::sites, (sites, state) -> state.withSites(sites)));
+    /** The lease durations follow the first section. Formats 1 and 2 have them only if any differs from the configured one. */
+    private static final int SECTIONS_BEFORE_LEASES = 1;
 
     private StateCodec() {}
 
     public static byte[] encode(ClusterState state) {
-        BinaryOutput out = new BinaryOutput();
-        SortedMap<String, Address> externalAddresses = state.map().externalAddresses();
-        int format = format(state);
-        out.putByte(format).putText(state.clusterId()).putBoolean(state.initialized());
+        int count = SECTIONS.size();
+        while (count > 0 && SECTIONS.get(count - 1).isEmptyIn(state)) {
+            count--;
+        }
+        BinaryOutput out = new BinaryOutput().putByte(count + 1).putText(state.clusterId());
+        out.putBoolean(state.initialized());
         state.settings().ifPresent(settings -> FieldCodec.write(out, settings));
         FieldCodec.write(out, Body.of(state));
-        if (format >= WITH_EXTERNAL_ADDRESSES) {
-            out.putList(
-                    externalAddresses.entrySet(),
-                    (o, entry) -> o.putText(entry.getKey()).putAddress(entry.getValue()));
-        }
-        if (format >= WITH_DECLARED || !state.writeRules().leases().isEmpty()) {
+        int beforeLeases = Math.min(count, SECTIONS_BEFORE_LEASES);
+        SECTIONS.subList(0, beforeLeases).forEach(section -> section.write(out, state));
+        if (count > beforeLeases || !state.writeRules().leases().isEmpty()) {
             out.putNumbers(state.writeRules().leases());
         }
-        if (format >= WITH_DECLARED) {
-            FieldCodec.write(out, state.declared());
-        }
-        if (format >= WITH_COPY_ENDS) {
-            out.putList(state.operations().copyEnds(), FieldCodec::write);
-        }
-        if (format >= WITH_CLIENT_STATE) {
-            FieldCodec.write(out, ClientState.of(state));
-        }
-        if (format >= WITH_REPLICA_STATE) {
-            FieldCodec.write(out, ReplicaState.of(state));
-        }
-        if (format >= WITH_FEATURE_LEVEL) {
-            out.putInt(state.featureLevel());
-        }
-        if (format >= WITH_DATA_SETS) {
-            FieldCodec.write(out, new DataSets(state.dataSets()));
-        }
-        if (format >= WITH_SAFEGUARDS) {
-            FieldCodec.write(out, AllSafeguards.of(state));
-        }
-        if (format >= WITH_BACKUPS) {
-            out.putNumbers(state.maintenance().goodBackups());
-        }
-        if (format >= WITH_OWN_SETTINGS) {
-            FieldCodec.write(out, new AllOwnSettings(state.management().ownSettings()));
-        }
-        if (format >= WITH_DATA_BOUNDS) {
-            FieldCodec.write(out, new AllDataBounds(state.dataBounds()));
-        }
-        if (format >= WITH_SITES) {
-            FieldCodec.write(out, state.sites());
-        }
+        SECTIONS.subList(beforeLeases, count).forEach(section -> section.write(out, state));
         return out.toByteArray();
-    }
-
-    /** Returns the oldest format that can represent the state. */
-    private static int format(ClusterState state) {
-        if (!state.sites().equals(Sites.NONE)) {
-            return WITH_SITES;
-        }
-        if (!state.dataBounds().isEmpty()) {
-            return WITH_DATA_BOUNDS;
-        }
-        if (!state.management().ownSettings().isEmpty()) {
-            return WITH_OWN_SETTINGS;
-        }
-        if (!state.maintenance().goodBackups().isEmpty()) {
-            return WITH_BACKUPS;
-        }
-        if (!AllSafeguards.of(state).byShard().isEmpty()) {
-            return WITH_SAFEGUARDS;
-        }
-        if (!state.dataSets().isEmpty()) {
-            return WITH_DATA_SETS;
-        }
-        if (state.featureLevel() > 0) {
-            return WITH_FEATURE_LEVEL;
-        }
-        if (!state.replicaRoles().equals(ReplicaRoles.NONE)) {
-            return WITH_REPLICA_STATE;
-        }
-        if (!ClientState.of(state).isEmpty()) {
-            return WITH_CLIENT_STATE;
-        }
-        if (!state.operations().copyEnds().isEmpty()) {
-            return WITH_COPY_ENDS;
-        }
-        if (state.declared().revision() > 0) {
-            return WITH_DECLARED;
-        }
-        return state.map().externalAddresses().isEmpty() ? FORMAT : WITH_EXTERNAL_ADDRESSES;
     }
 
     /**
@@ -164,72 +99,63 @@ public final class StateCodec {
     public static ClusterState decode(byte[] bytes) {
         BinaryInput in = new BinaryInput(bytes);
         int format = in.getByte();
-        if (format < FORMAT || format > WITH_SITES) {
+        if (format < 1 || format > SECTIONS.size() + 1) {
             throw new LaterReleaseException("snapshot format " + format);
         }
-        return in.getWhole(i -> {
-            ClusterState state = withLeases(format == FORMAT ? read(i) : readWithExternalAddresses(i), i);
-            if (format >= WITH_DECLARED) {
-                state = state.withDeclared(FieldCodec.read(i, Declared.class));
-            }
-            if (format >= WITH_COPY_ENDS) {
-                state = withCopyEnds(state, i);
-            }
-            if (format >= WITH_CLIENT_STATE) {
-                state = FieldCodec.read(i, ClientState.class).addTo(state);
-            }
-            if (format >= WITH_REPLICA_STATE) {
-                state = FieldCodec.read(i, ReplicaState.class).addTo(state);
-            }
-            if (format >= WITH_FEATURE_LEVEL) {
-                state = state.withFeatureLevel(i.getInt());
-            }
-            if (format >= WITH_DATA_SETS) {
-                state = state.withDataSets(FieldCodec.read(i, DataSets.class).byShard());
-            }
-            if (format >= WITH_SAFEGUARDS) {
-                state = FieldCodec.read(i, AllSafeguards.class).addTo(state);
-            }
-            if (format >= WITH_BACKUPS) {
-                state = state.withMaintenance(state.maintenance().withGoodBackups(new TreeMap<>(i.getNumbers())));
-            }
-            if (format >= WITH_OWN_SETTINGS) {
-                state = FieldCodec.read(i, AllOwnSettings.class).addTo(state);
-            }
-            if (format >= WITH_DATA_BOUNDS) {
-                state = state.withDataBounds(
-                        FieldCodec.read(i, AllDataBounds.class).byShard());
-            }
-            return format >= WITH_SITES ? state.withSites(FieldCodec.read(i, Sites.class)) : state;
-        });
+        return in.getWhole(_ -> read(in, format - 1));
     }
 
-    private static ClusterState withCopyEnds(ClusterState state, BinaryInput in) {
-        List<CopyEnd> ends = in.getList(i -> FieldCodec.read(i, CopyEnd.class));
-        return state.withOperations(
-                new Operations(state.operations().all(), state.operations().nextId(), ends));
-    }
-
-    /**
-     * Reads the lease durations that differ from the configured one. They are optional, and follow the fields read so
-     * far.
-     */
-    private static ClusterState withLeases(ClusterState state, BinaryInput in) {
-        return in.hasMore() ? state.withWriteRules(state.writeRules().withLeases(in.getNumbers())) : state;
-    }
-
-    private static ClusterState readWithExternalAddresses(BinaryInput in) {
-        ClusterState state = read(in);
-        SortedMap<String, Address> externalAddresses = new TreeMap<>();
-        in.getList(i -> externalAddresses.put(i.getText(), i.getAddress()) == null);
-        return state.withExternalAddresses(externalAddresses);
-    }
-
-    private static ClusterState read(BinaryInput in) {
+    private static ClusterState read(BinaryInput in, int sections) {
         String clusterId = in.getText();
         Optional<ClusterSettings> settings =
                 in.getBoolean() ? Optional.of(FieldCodec.read(in, ClusterSettings.class)) : Optional.empty();
-        return FieldCodec.read(in, Body.class).toState(clusterId, settings);
+        ClusterState state = FieldCodec.read(in, Body.class).toState(clusterId, settings);
+        int beforeLeases = Math.min(sections, SECTIONS_BEFORE_LEASES);
+        for (Section<?> section : SECTIONS.subList(0, beforeLeases)) {
+            state = section.read(in, state);
+        }
+        if (in.hasMore()) {
+            state = state.withWriteRules(state.writeRules().withLeases(in.getNumbers()));
+        }
+        for (Section<?> section : SECTIONS.subList(beforeLeases, sections)) {
+            state = section.read(in, state);
+        }
+        return state;
+    }
+
+    /** A part of the state, which is encoded as the components of a record. */
+    private record Section<T extends Record>(
+            Class<T> type, Function<ClusterState, T> extract, BiFunction<T, ClusterState, ClusterState> addTo) {
+        boolean isEmptyIn(ClusterState state) {
+            return extract.apply(state).equals(extract.apply(ClusterState.initial()));
+        }
+
+        void write(BinaryOutput out, ClusterState state) {
+            FieldCodec.write(out, extract.apply(state));
+        }
+
+        ClusterState read(BinaryInput in, ClusterState state) {
+            return addTo.apply(FieldCodec.read(in, type), state);
+        }
+    }
+
+    private record ExternalAddresses(SortedMap<String, Address> byAgent) {}
+
+    private record Level(int level) {}
+
+    private record DataSets(SortedMap<String, DataSet> byShard) {}
+
+    private record Backups(SortedMap<String, Long> byGroup) {}
+
+    private record AllOwnSettings(SortedMap<NodeId, OwnSettings> byNode) {}
+
+    private record AllDataBounds(SortedMap<String, DataBounds> byShard) {}
+
+    private record CopyEnds(List<CopyEnd> ends) {
+        ClusterState addTo(ClusterState state) {
+            Operations before = state.operations();
+            return state.withOperations(new Operations(before.all(), before.nextId(), ends));
+        }
     }
 
     /** The part of the state that exists only for the benefit of clients. */
@@ -238,22 +164,25 @@ public final class StateCodec {
             return new ClientState(List.copyOf(state.map().downNodes()), List.copyOf(state.sentinelTargets()));
         }
 
-        boolean isEmpty() {
-            return downNodes.isEmpty() && sentinelTargets.isEmpty();
-        }
-
         ClusterState addTo(ClusterState state) {
             return state.withDownNodes(downNodes).withSentinelTargets(sentinelTargets);
         }
     }
 
-    private record DataSets(SortedMap<String, DataSet> byShard) {}
+    private record AllSafeguards(SortedMap<String, Safeguards> byShard) {
+        static AllSafeguards of(ClusterState state) {
+            SortedMap<String, Safeguards> all = new TreeMap<>();
+            state.replicaRoles().checkpoints().forEach((shard, checkpoint) -> all.put(shard, checkpoint.safeguards()));
+            all.values().removeIf(Safeguards.NONE::equals);
+            return new AllSafeguards(all);
+        }
 
-    private record AllDataBounds(SortedMap<String, DataBounds> byShard) {}
-
-    private record AllOwnSettings(SortedMap<NodeId, OwnSettings> byNode) {
         ClusterState addTo(ClusterState state) {
-            return state.withManagement(state.management().withOwnSettings(byNode));
+            ReplicaRoles roles = state.replicaRoles();
+            SortedMap<String, Checkpoint> completed = new TreeMap<>(roles.checkpoints());
+            completed.replaceAll((shard, checkpoint) -> checkpoint.with(byShard.getOrDefault(shard, Safeguards.NONE)));
+            return state.withReplicaRoles(
+                    new ReplicaRoles(completed, roles.standbys(), roles.dataBounds(), roles.sites()));
         }
     }
 
@@ -274,23 +203,6 @@ public final class StateCodec {
             checkpoints.forEach((shard, stored) -> read.put(shard, stored.with(Safeguards.NONE)));
             return state.withInSyncSets(inSyncSets)
                     .withReplicaRoles(new ReplicaRoles(read, standbys, new TreeMap<>(), Sites.NONE));
-        }
-    }
-
-    private record AllSafeguards(SortedMap<String, Safeguards> byShard) {
-        static AllSafeguards of(ClusterState state) {
-            SortedMap<String, Safeguards> all = new TreeMap<>();
-            state.replicaRoles().checkpoints().forEach((shard, checkpoint) -> all.put(shard, checkpoint.safeguards()));
-            all.values().removeIf(Safeguards.NONE::equals);
-            return new AllSafeguards(all);
-        }
-
-        ClusterState addTo(ClusterState state) {
-            ReplicaRoles roles = state.replicaRoles();
-            SortedMap<String, Checkpoint> completed = new TreeMap<>(roles.checkpoints());
-            completed.replaceAll((shard, checkpoint) -> checkpoint.with(byShard.getOrDefault(shard, Safeguards.NONE)));
-            return state.withReplicaRoles(
-                    new ReplicaRoles(completed, roles.standbys(), roles.dataBounds(), roles.sites()));
         }
     }
 

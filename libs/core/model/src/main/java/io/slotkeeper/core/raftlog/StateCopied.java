@@ -1,5 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
+import static io.slotkeeper.core.raftlog.Preconditions.require;
+
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -48,19 +50,14 @@ public record StateCopied(ByteBuffer encoded, boolean forced) implements SlotMap
     }
 
     @Override
-    public String subject() {
-        return type().name();
-    }
-
-    @Override
-    public ApplyOutcome applyTo(ClusterState state) {
+    public ApplyOutcome change(ClusterState state) {
         byte[] bytes = new byte[encoded.remaining()];
         encoded.duplicate().get(bytes);
         ClusterState other = StateCodec.decode(bytes);
-        if (!forced && (!isDue(state, other.clusterId(), other.sites()) || isOutdated(other, state))) {
-            return ApplyOutcome.rejected(
-                    state, RejectReason.STALE_EPOCH, "the copy is not newer than this group's state");
-        }
+        require(
+                forced || (isDue(state, other.clusterId(), other.sites()) && !isOutdated(other, state)),
+                RejectReason.STALE_EPOCH,
+                "the copy is not newer than this group's state");
         return ApplyOutcome.unpublished(other.withSites(other.sites().withRole(Sites.Role.STANDBY)));
     }
 

@@ -27,11 +27,6 @@ public record WriteRules(SortedMap<String, Long> requiredReplicas, SortedMap<Str
         return required == null ? OptionalLong.empty() : OptionalLong.of(required);
     }
 
-    /** Returns the maximum lease duration of a shard's primary in milliseconds, or 0 for the configured duration. */
-    public long leaseMillis(String shard) {
-        return leases.getOrDefault(shard, 0L);
-    }
-
     /**
      * Resets the shard's required replicas to 0 until the next decision. Does nothing if Slotkeeper does not control
      * that setting.

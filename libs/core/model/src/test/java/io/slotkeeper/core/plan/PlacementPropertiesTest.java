@@ -155,7 +155,7 @@ class PlacementPropertiesTest {
         Property.check(100, input -> {
             int[] owners = drawOwners(input, "owners");
             Ownership current = ownership(owners, 4);
-            Ownership merged = MergedPlacement.place(current);
+            Ownership merged = Placement.merge(current);
 
             assertThat(merged.covered()).isEqualTo(current.covered());
             merged.shards().forEach((shard, slots) -> {
