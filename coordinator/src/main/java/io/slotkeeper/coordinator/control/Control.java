@@ -5,7 +5,6 @@ import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.ClusterBus;
 import io.slotkeeper.coordinator.api.CoordinatorOperations;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
-import io.slotkeeper.coordinator.consensus.Voter;
 import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
@@ -18,7 +17,10 @@ import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.DrillPermission;
+import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.OperationChanged;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Request;
@@ -27,12 +29,14 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * The decision-making component of a coordinator. It runs the control loop and implements the operations that the
@@ -52,7 +56,7 @@ public final class Control implements CoordinatorOperations {
     private final MemberStates members;
     private final Inbox inbox = new Inbox();
     private final ClusterLoad load = new ClusterLoad();
-    private final OperationEndListeners endListeners = new OperationEndListeners();
+    private final List<Consumer<Operation>> endListeners = new CopyOnWriteArrayList<>();
     private volatile ClusterState state = ClusterState.initial();
     private volatile ControlVerticle verticle;
     private volatile Supplier<Future<Void>> undeploy = Future::succeededFuture;
@@ -60,9 +64,7 @@ public final class Control implements CoordinatorOperations {
     private SiteLink sites;
     private boolean busShared = true;
     private LeaderForwarder forwarder;
-    private LiveProgressCalls liveProgress;
     private DiagnosisCalls diagnoses;
-    private ElectionRetry retry;
 
     /**
      * Creates the component without starting the control loop.
@@ -76,7 +78,7 @@ public final class Control implements CoordinatorOperations {
         this.logEvents = new ActiveOnly(!site.isEmpty(), this::onLogEvent);
         this.id = id;
         this.options = options;
-        this.leaderDrill = new LeaderDrill(id, () -> coordinators().size(), drills);
+        this.leaderDrill = new LeaderDrill(id, this::voterCount, drills);
         this.metrics = new ControlMetrics(registry);
         this.members = new MemberStates(registry);
     }
@@ -88,7 +90,32 @@ public final class Control implements CoordinatorOperations {
 
     /** Returns the listener for the log. It buffers events that arrive before the start. */
     public ConsensusLog.Listener listener() {
-        return new LogEvents(inbox, logEvents);
+        return new ConsensusLog.Listener() {
+            @Override
+            public void applied(long index, SlotMapRecord record, ApplyOutcome outcome) {
+                put(new ControlEvent.RecordApplied(record, outcome));
+            }
+
+            @Override
+            public void stateReplaced(ClusterState state) {
+                put(new ControlEvent.StateReplaced(state));
+            }
+
+            @Override
+            public void leadershipGained(long term, ClusterState state) {
+                put(new ControlEvent.LeadershipGained(
+                        term, state, UUID.randomUUID().toString()));
+            }
+
+            @Override
+            public void leadershipLost(Optional<String> leader) {
+                put(new ControlEvent.LeadershipLost());
+            }
+
+            private void put(ControlEvent event) {
+                inbox.put(() -> logEvents.accept(event));
+            }
+        };
     }
 
     /**
@@ -97,13 +124,18 @@ public final class Control implements CoordinatorOperations {
      */
     private void onLogEvent(ControlEvent event) {
         verticle.step(event);
-        if (verticle.leading() || !busShared) {
-            endListeners.onLogEvent(event);
-        }
-        if (verticle.leading()
-                && event instanceof ControlEvent.RecordApplied applied
+        if (event instanceof ControlEvent.RecordApplied applied
                 && applied.outcome().rejection().isEmpty()) {
-            ControlEventLogger.write(applied.record(), applied.outcome().state());
+            ClusterState after = applied.outcome().state();
+            if ((verticle.leading() || !busShared) && applied.record() instanceof OperationChanged changed) {
+                after.operations()
+                        .find(changed.id())
+                        .filter(operation -> !operation.isLive())
+                        .ifPresent(ended -> endListeners.forEach(listener -> listener.accept(ended)));
+            }
+            if (verticle.leading()) {
+                ControlEventLogger.write(applied.record(), after);
+            }
         }
     }
 
@@ -112,15 +144,12 @@ public final class Control implements CoordinatorOperations {
         log = consensus;
         sites = new SiteLink(id, site, consensus, bus, logEvents::roleIn);
         busShared = bus.isEventBusShared();
-        retry = new ElectionRetry(bus.vertx());
-        forwarder = new LeaderForwarder(bus.transport(), new AppliedPosition(() -> state.nextSequence(), retry));
-        liveProgress = new LiveProgressCalls(bus.transport());
+        forwarder = new LeaderForwarder(bus.vertx(), bus.transport(), () -> state.nextSequence());
         diagnoses = new DiagnosisCalls(bus.transport());
-        ControlPorts ports = new ControlPorts(
-                id, this::coordinators, bus.transport(), inbox, consensus, publisher, next -> state = next);
+        ControlPorts ports = new ControlPorts(id, bus.transport(), inbox, consensus, publisher, next -> state = next);
         verticle = new ControlVerticle(new ControlLoop(options), ports, leaderDrill, metrics, load, members);
         bus.onLeft(this::memberLeft);
-        coordinators().forEach(peer -> watch(bus, peer));
+        ports.others().forEach(peer -> watch(bus, peer));
         bus.onJoined(member -> {
             if (member.role() == BusMember.Role.COORDINATOR) {
                 watch(bus, member.name());
@@ -133,7 +162,7 @@ public final class Control implements CoordinatorOperations {
                 .onSuccess(deployment -> {
                     undeploy = () -> bus.controlVertx().undeploy(deployment);
                     forwarder.serve(id, this::submitLocally);
-                    liveProgress.serve(id, this::localProgress);
+                    forwarder.serveProgress(id, this::localProgress);
                     diagnoses.serve(id, this::overview);
                 })
                 .mapEmpty();
@@ -147,10 +176,6 @@ public final class Control implements CoordinatorOperations {
     @Override
     public int voterCount() {
         return log.voters().size();
-    }
-
-    private Set<String> coordinators() {
-        return log.voters().stream().map(Voter::id).collect(Collectors.toSet());
     }
 
     /**
@@ -221,7 +246,7 @@ public final class Control implements CoordinatorOperations {
     public Future<Optional<LiveProgress>> liveProgress() {
         boolean ask = !isLeader() && state.operations().current().isPresent();
         return leader().filter(leader -> ask && !leader.equals(id))
-                .map(leader -> liveProgress.ask(leader).recover(failure -> localProgress()))
+                .map(leader -> forwarder.askProgress(leader).recover(failure -> localProgress()))
                 .orElseGet(this::localProgress);
     }
 
@@ -241,7 +266,7 @@ public final class Control implements CoordinatorOperations {
         return (Future<A>)
                 (request instanceof DrillRequest
                         ? submitToLeader(request)
-                        : retry.run(() -> submitToLeader(request), Control::lacksLeader));
+                        : forwarder.retry(() -> submitToLeader(request), Control::lacksLeader));
     }
 
     /** Returns whether the request was refused for lack of a leader. Nothing was done then, so a retry is safe. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
+import org.slf4j.event.Level;
 
 /** Writes the control loop's events to the application log, with cluster, shard and version in the MDC. */
 final class ControlEventLogger {
@@ -19,25 +20,18 @@ final class ControlEventLogger {
     private ControlEventLogger() {}
 
     static void write(Effect.ReportEvent event, ClusterState state) {
-        withMdc(Map.of("cluster", state.clusterId(), "shard", event.shard(), "version", version(state)), () -> {
-            switch (event.level()) {
-                case INFO -> LOG.info("{}: {}", event.code(), event.text());
-                case WARNING -> LOG.warn("{}: {}", event.code(), event.text());
-                case ERROR -> LOG.error("{}: {}", event.code(), event.text());
-            }
-        });
+        Level level = switch (event.level()) {
+            case INFO -> Level.INFO;
+            case WARNING -> Level.WARN;
+            case ERROR -> Level.ERROR;
+        };
+        log(level, event.shard(), state, event.code(), event.text());
     }
 
     static void write(Effect.Promoted promotion, ClusterState state) {
-        withMdc(
-                Map.of("cluster", state.clusterId(), "shard", promotion.shard(), "version", version(state)),
-                () -> LOG.info(
-                        "{}: promotion of shard {} at epoch {} ended: {} {}",
-                        promotion.cause(),
-                        promotion.shard(),
-                        promotion.epoch(),
-                        promotion.outcome(),
-                        promotion.phases()));
+        String text = "promotion of shard " + promotion.shard() + " at epoch " + promotion.epoch() + " ended: "
+                + promotion.outcome() + " " + promotion.phases();
+        log(Level.INFO, promotion.shard(), state, promotion.cause(), text);
     }
 
     /**
@@ -46,46 +40,37 @@ final class ControlEventLogger {
      */
     static void write(SlotMapRecord applied, ClusterState after) {
         if (applied instanceof OperationChanged change) {
-            writeOperationChange(change, after);
+            after.operations().find(change.id()).ifPresent(operation -> {
+                OperationStatus status = operation.status();
+                Level level = MoveProblem.isProblem(status.code()) ? Level.WARN : Level.INFO;
+                log(level, operation.plan().shard(), after, status.code(), change.historyText(status));
+            });
         } else if (applied instanceof LeaseChanged change) {
-            write(
-                    new Effect.ReportEvent(Effect.ReportEvent.Level.INFO, change.shard(), change.code(), change.text()),
-                    after);
+            log(Level.INFO, change.shard(), after, change.code(), change.text());
         }
     }
 
-    private static void writeOperationChange(OperationChanged change, ClusterState after) {
-        after.operations().find(change.id()).ifPresent(operation -> {
-            OperationStatus status = operation.status();
-            Effect.ReportEvent.Level level = MoveProblem.isProblem(status.code())
-                    ? Effect.ReportEvent.Level.WARNING
-                    : Effect.ReportEvent.Level.INFO;
-            write(
-                    new Effect.ReportEvent(level, operation.plan().shard(), status.code(), change.historyText(status)),
-                    after);
-        });
-    }
-
     static void leadership(boolean gained, long term) {
-        withMdc(
-                Map.of("term", Long.toString(term)),
-                () -> LOG.info(
-                        gained ? "This coordinator is the leader in term {}." : "Leadership of term {} is over.",
-                        term));
+        try (var _ = MDC.putCloseable("term", Long.toString(term))) {
+            LOG.info(gained ? "This coordinator is the leader in term {}." : "Leadership of term {} is over.", term);
+        }
     }
 
-    private static String version(ClusterState state) {
-        return Long.toString(state.map().version());
-    }
-
-    private static void withMdc(Map<String, String> fields, Runnable logging) {
+    private static void log(Level level, String shard, ClusterState state, String code, String text) {
+        Map<String, String> fields = Map.of(
+                "cluster",
+                state.clusterId(),
+                "shard",
+                shard,
+                "version",
+                Long.toString(state.map().version()));
         fields.forEach((name, value) -> {
             if (!value.isEmpty()) {
                 MDC.put(name, value);
             }
         });
         try {
-            logging.run();
+            LOG.atLevel(level).log("{}: {}", code, text);
         } finally {
             fields.keySet().forEach(MDC::remove);
         }

@@ -1,32 +1,43 @@
 package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.bus.Heartbeats;
+import io.slotkeeper.bus.RedisPing;
 import io.slotkeeper.bus.connection.PeriodicTimer;
+import io.slotkeeper.bus.connection.RequestFailedException;
 import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.coordinator.membership.MemberStates;
+import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.control.ControlLoop;
+import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.ElectionAborted;
 import io.slotkeeper.core.raftlog.PrimaryActivated;
 import io.slotkeeper.core.raftlog.PrimaryElected;
+import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Request;
 import io.slotkeeper.core.request.Result;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Runs the control loop: passes events to it one at a time, and executes the effects that it returns. Runs on the same
@@ -58,6 +69,11 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     private static final int TICKS_PER_SECOND = 10;
 
+    private static final int SAMPLED_NODES_PER_SECOND = 50;
+
+    /** Leaves two samples for each step of the trend. */
+    private static final int MAX_SAMPLE_INTERVAL_SECONDS = 5;
+
     /** In a larger cluster, a tick or a lease round takes longer than the commit of an election. */
     private static final int SMALL_CLUSTER_NODES = 200;
 
@@ -69,8 +85,8 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     private final ControlMetrics metrics;
     private final ClusterLoad load;
     private final MemberStates members;
-    private final ClusterSampler sampler;
-    private final PendingResults requests = new PendingResults();
+    private final Map<Long, Promise<Result>> requests = new HashMap<>();
+    private final AtomicInteger commandsInFlight = new AtomicInteger();
     private final Map<Long, PrimaryActivated> unpublished = new HashMap<>();
     private final HeartbeatQueue heartbeats = new HeartbeatQueue(new HeartbeatTarget());
     private DeferredOutput frames;
@@ -79,15 +95,15 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     /** The ticks and lease rounds, which wait for a promotion in a large cluster. */
     private DeferredOutput routineWork;
 
-    private final CommandSender commands;
     private final ShardHostPublisher hosts;
-    private NodeProber prober;
+    private RedisPing ping;
     private LeadershipCheck leadership;
     private LeaderConnectivityMonitor connectivity;
     private long nextRequest = 1;
     private long lastTickNanos;
     private long lastWakeUpNanos = System.nanoTime();
     private long ticks;
+    private int secondsSinceSample;
     private long term;
     private volatile boolean leading;
 
@@ -104,9 +120,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         this.leaderDrill = leaderDrill;
         this.metrics = metrics;
         this.load = load;
-        this.sampler = new ClusterSampler(loop, ports, metrics, load);
         this.hosts = new ShardHostPublisher(ports.transport());
-        this.commands = new CommandSender(ports.transport(), this::step);
     }
 
     @Override
@@ -114,8 +128,8 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         frames = new DeferredOutput(vertx, PROMOTION_MILLIS);
         logOutput = new DeferredOutput(vertx, RECOVERY_MILLIS);
         routineWork = new DeferredOutput(vertx, PROMOTION_MILLIS);
-        prober = new NodeProber(vertx, this::step);
-        leadership = new LeadershipCheck(ports.transport(), ports, event -> routineWork.submit(() -> enqueue(event)));
+        ping = new RedisPing(vertx);
+        leadership = new LeadershipCheck(ports, event -> routineWork.submit(() -> enqueue(event)));
         connectivity = new LeaderConnectivityMonitor(ports);
         lastTickNanos = System.nanoTime();
         PeriodicTimer.start(vertx, TICK_MILLIS, () -> routineWork.submit(() -> heartbeats.tick(this::tick)));
@@ -170,10 +184,33 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         load.recordLoopDelay(lagMillis);
         step(new ControlEvent.Tick(lagMillis));
         if (++ticks % TICKS_PER_SECOND == 0) {
-            connectivity.observe(
-                    loop.reachableAgents(Clock.now()), loop.state().map().nodeCount(), leading);
-            sampler.sampleIfDue(leading);
+            connectivity.observe(loop.reachableAgents(now()), loop.state().map().nodeCount(), leading);
+            sampleIfDue();
         }
+    }
+
+    /**
+     * Copies the cluster's status into the metrics and the trend of the last hour. That examines every node, so the
+     * interval grows from one second to five with the size of the cluster.
+     */
+    private void sampleIfDue() {
+        ClusterState state = loop.state();
+        secondsSinceSample++;
+        if (secondsSinceSample < MAX_SAMPLE_INTERVAL_SECONDS
+                && secondsSinceSample * SAMPLED_NODES_PER_SECOND < state.nodes().size()) {
+            return;
+        }
+        secondsSinceSample = 0;
+        ClusterOverview overview = loop.overview(now());
+        metrics.observe(overview, load::of);
+        metrics.observeInSyncSets(state.map());
+        metrics.observeBackups(
+                state.maintenance().goodBackups(), loop.options().policies().backupMaxAgeMillis());
+        load.observe(overview, state.history(), leading, ports.transport());
+    }
+
+    private static Moment now() {
+        return new Moment(System.nanoTime(), System.currentTimeMillis());
     }
 
     /** Processes one event. Must be called on this verticle's context. */
@@ -184,7 +221,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         } else if (event instanceof ControlEvent.LeadershipLost) {
             setLeading(false);
         }
-        List<Effect> effects = loop.step(event, Clock.now());
+        List<Effect> effects = loop.step(event, now());
         // Proposals and commands go first, because other processes wait for them. Effects that only report come
         // afterwards.
         perform(effects, true);
@@ -248,7 +285,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     private void publishChange(ControlEvent event) {
         if (event instanceof ControlEvent.RecordApplied applied) {
-            ports.stateChanged(applied.outcome().state());
+            ports.states().accept(applied.outcome().state());
             applied.outcome().delta().ifPresent(delta -> {
                 if (applied.record() instanceof PrimaryActivated activated && leading) {
                     unpublished.put(delta.version(), activated);
@@ -264,7 +301,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     }
 
     private void stateReplaced(ClusterState state) {
-        ports.stateChanged(state);
+        ports.states().accept(state);
         ports.publisher().replaced(state.map());
     }
 
@@ -287,34 +324,37 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         return leading;
     }
 
-    /** Returns whether any command is in flight. May be called from any thread. */
+    /** Returns whether any command other than {@code REPORT} is in flight. May be called from any thread. */
     boolean hasCommandsInFlight() {
-        return commands.hasCommandsInFlight();
+        return commandsInFlight.get() > 0;
     }
 
     ClusterOverview overview() {
         flushOutput();
-        return loop.overview(Clock.now());
+        return loop.overview(now());
     }
 
     Optional<LiveProgress> progress() {
         flushOutput();
-        return loop.progress(Clock.now());
+        return loop.progress(now());
     }
 
     /** Submits a request to the control loop. Must be called on this verticle's context. */
     Future<Result> submit(Request<?> request) {
         long id = nextRequest++;
-        Future<Result> answer = requests.register(id);
+        Promise<Result> result = Promise.promise();
+        requests.put(id, result);
         step(new ControlEvent.Requested(id, request));
-        return answer;
+        return result.future();
     }
 
     @Override
     public void answer(Effect.Answer effect) {
         // Publish first, so that a client that has the response also sees the slot map that it refers to.
         flushOutput();
-        if (requests.answer(effect.requestId(), effect.result())) {
+        Promise<Result> result = requests.remove(effect.requestId());
+        if (result != null) {
+            result.complete(effect.result());
             leaderDrill.inject(vertx, effect.result(), ports.log());
         }
     }
@@ -338,14 +378,63 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         }
     }
 
+    /** Sends a command to an agent, and reports its outcome exactly once. */
     @Override
     public void send(Effect.Send effect) {
-        commands.send(effect);
+        int increment = effect.command().command().type() == CommandType.REPORT ? 0 : 1;
+        commandsInFlight.addAndGet(increment);
+        long id = effect.command().id();
+        LOG.debug("Command {} to {}: {}", id, effect.agent(), effect.command().command());
+        ports.transport()
+                .request(effect.address(), effect.command().encode(), effect.timeoutMillis())
+                .onComplete(reply -> onReply(effect, reply), failure -> onFailure(effect, failure))
+                .onComplete(ended -> commandsInFlight.addAndGet(-increment));
     }
 
+    private void onReply(Effect.Send effect, byte[] body) {
+        try {
+            CommandReply reply = CommandReply.decode(body);
+            // Do not log the text of a successful reply: it may contain the node's configuration, including password
+            // hashes.
+            String reason = reply.result() == CommandReply.Result.DONE ? "" : reply.text();
+            LOG.debug("Command {} to {}: {} {}", reply.commandId(), effect.agent(), reply.result(), reason);
+            step(new ControlEvent.ReplyReceived(reply));
+        } catch (MalformedEncodingException e) {
+            LOG.error("Agent {} sent a malformed reply to {}", effect.agent(), effect.command(), e);
+            step(new ControlEvent.CommandLost(effect.command().id(), true));
+        }
+    }
+
+    private void onFailure(Effect.Send effect, Throwable cause) {
+        boolean delivered = !RequestFailedException.isUndelivered(cause);
+        CommandType type = effect.command().command().type();
+        // Log the cause, because the history does not distinguish a slow agent from a broken connection. Reports and
+        // probes repeat constantly, so they stay at DEBUG.
+        LOG.atLevel(delivered && type != CommandType.REPORT && type != CommandType.LOOK ? Level.INFO : Level.DEBUG)
+                .log("Command {} to {} got no reply: {}", type, effect.agent(), cause.getMessage());
+        step(new ControlEvent.CommandLost(effect.command().id(), delivered));
+    }
+
+    /** Finds out which server, if any, responds at a node's address. */
     @Override
     public void probe(Effect.Probe effect) {
-        prober.probe(effect);
+        Node node = effect.node();
+        RedisPing timed = ping.withConnectTimeout(effect.connectMillis());
+        Future<Presence> presence = node.isStandalone()
+                ? timed.probeStandalone(node.host(), node.port())
+                : timed.probe(node.host(), node.port(), node.id());
+        presence.otherwise(Presence.NO_REPLY).onSuccess(found -> {
+            step(new ControlEvent.NodeProbed(node.id(), found, ""));
+            boolean identified = found == Presence.EXPECTED_NODE;
+            // A standalone server has no ID. Its run ID shows the control loop whether it is still the same process.
+            if (identified || (found == Presence.UNIDENTIFIED && node.isStandalone())) {
+                ping.runId(node.host(), node.port()).onSuccess(runId -> {
+                    if (identified || !runId.isEmpty()) {
+                        step(new ControlEvent.NodeProbed(node.id(), Presence.EXPECTED_NODE, runId));
+                    }
+                });
+            }
+        });
     }
 
     @Override
@@ -395,7 +484,11 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     @Override
     public Future<?> stop() {
         logOutput.release();
-        requests.stop();
+        Result stopping = new Result.Refused(
+                RefusalCode.OUTCOME_UNKNOWN,
+                "this coordinator is stopping; check the status before repeating the request");
+        requests.values().forEach(result -> result.complete(stopping));
+        requests.clear();
         return Future.succeededFuture();
     }
 }

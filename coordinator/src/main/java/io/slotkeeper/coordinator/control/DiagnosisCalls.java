@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.bus.connection.MessageTransport;
-import io.slotkeeper.coordinator.JsonMessage;
+import io.slotkeeper.coordinator.PeerMessages;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.ShardStatus;
@@ -22,20 +22,20 @@ record DiagnosisCalls(MessageTransport transport) {
     private static final byte[] EMPTY = {};
 
     private static String address(String coordinator) {
-        return LeaderForwarder.address(coordinator, "diagnosis");
+        return PeerMessages.address(coordinator, "diagnosis");
     }
 
     void serve(String self, Supplier<Future<ClusterOverview>> overview) {
         transport.handleRequests(
                 address(self),
-                question -> overview.get().map(DiagnosisCalls::write).map(JsonMessage::encode));
+                question -> overview.get().map(DiagnosisCalls::write).map(PeerMessages::encode));
     }
 
     /** Returns a follower's overview with the leader's diagnosis. The future fails if the leader does not answer. */
     Future<ClusterOverview> ask(String leader, ClusterOverview own) {
         return transport
                 .request(address(leader), EMPTY, TIMEOUT_MILLIS)
-                .map(JsonMessage::decode)
+                .map(PeerMessages::decode)
                 .map(json -> merge(own, json));
     }
 

@@ -44,11 +44,7 @@ final class LeaderConnectivityMonitor {
      */
     void observe(int reachable, int agents, boolean leading) {
         reachableAgents = reachable;
-        List<String> queried = leading
-                ? ports.peers().get().stream()
-                        .filter(id -> !id.equals(ports.id()))
-                        .toList()
-                : List.of();
+        List<String> queried = leading ? ports.others() : List.of();
         Map<String, Integer> replies = new HashMap<>();
         Future.join(queried.stream()
                         .map(id -> ask(id).map(count -> replies.put(id, count)))

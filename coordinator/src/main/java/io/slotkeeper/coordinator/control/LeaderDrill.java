@@ -28,25 +28,17 @@ record LeaderDrill(String id, IntSupplier coordinators, DrillPermission permissi
 
     /** Returns the refusal if this leader must not pass the drill to the control loop. */
     Optional<Result> refusal(DrillRequest request) {
-        return permission
-                .refusal(request.fault(), "coordinator " + id)
-                .map(text -> refused(RefusalCode.DRILL_NOT_ALLOWED, text))
-                .or(() -> refuseIfGroupTooSmall(request));
-    }
-
-    private Optional<Result> refuseIfGroupTooSmall(DrillRequest request) {
-        boolean leaderless =
-                request.fault().target() == DrillFault.Target.LEADER && coordinators.getAsInt() < MIN_GROUP_SIZE;
-        return leaderless
-                ? Optional.of(refused(
-                        RefusalCode.DRILL_NOT_POSSIBLE,
-                        "there is only one coordinator, so no other could take over as leader; this drill needs a group of"
-                                + " " + MIN_GROUP_SIZE))
-                : Optional.empty();
-    }
-
-    private static Result refused(RefusalCode code, String text) {
-        return new Result.Refused(code, text);
+        Optional<String> forbidden = permission.refusal(request.fault(), "coordinator " + id);
+        if (forbidden.isPresent()) {
+            return Optional.of(new Result.Refused(RefusalCode.DRILL_NOT_ALLOWED, forbidden.get()));
+        }
+        if (request.fault().target() == DrillFault.Target.LEADER && coordinators.getAsInt() < MIN_GROUP_SIZE) {
+            return Optional.of(new Result.Refused(
+                    RefusalCode.DRILL_NOT_POSSIBLE,
+                    "there is only one coordinator, so no other could take over as leader; this drill needs a group of "
+                            + MIN_GROUP_SIZE));
+        }
+        return Optional.empty();
     }
 
     /** Injects the fault of an accepted drill that targets the leader. Does nothing for any other result. */

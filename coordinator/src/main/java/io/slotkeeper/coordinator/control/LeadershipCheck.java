@@ -1,18 +1,16 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,27 +25,25 @@ final class LeadershipCheck {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipCheck.class);
     private static final long TIMEOUT_MILLIS = 300;
 
-    private final MessageTransport transport;
     private final ConsensusLog log;
-    private final String self;
-    private final Supplier<Set<String>> group;
+    private final ControlPorts ports;
     private final Consumer<ControlEvent> loop;
     /** The feature levels that the other coordinators have reported, by ID. */
     private final Map<String, Integer> levels = new HashMap<>();
 
-    LeadershipCheck(MessageTransport transport, ControlPorts ports, Consumer<ControlEvent> loop) {
-        this.transport = transport;
+    LeadershipCheck(ControlPorts ports, Consumer<ControlEvent> loop) {
         this.log = ports.log();
-        this.self = ports.id();
-        this.group = ports.peers();
+        this.ports = ports;
         this.loop = loop;
     }
 
     /** Starts answering other coordinators with this coordinator's term and feature level. */
     void serve() {
-        transport.handleRequests(
-                AddressNames.term(self),
-                question -> Future.succeededFuture(new KnownTerm(log.term(), FeatureLevel.LATEST).encode()));
+        ports.transport()
+                .handleRequests(
+                        AddressNames.term(ports.id()),
+                        _ -> Future.succeededFuture(
+                                (log.term() + " " + FeatureLevel.LATEST).getBytes(StandardCharsets.US_ASCII)));
     }
 
     /** Queries the other coordinators, and reports the outcome to the control loop exactly once. */
@@ -56,12 +52,12 @@ final class LeadershipCheck {
             loop.accept(new ControlEvent.LeadershipUnconfirmed(effect.round()));
             return;
         }
-        List<String> others =
-                group.get().stream().filter(peer -> !peer.equals(self)).toList();
+        List<String> others = ports.others();
         Tally tally = new Tally(effect, others);
         tally.add(Answer.CONFIRMS);
         for (String other : others) {
-            KnownTerm.ask(transport, other, TIMEOUT_MILLIS)
+            ports.transport()
+                    .request(AddressNames.term(other), new byte[0], TIMEOUT_MILLIS)
                     .map(answer -> term(other, answer))
                     .onComplete(
                             term -> tally.add(term <= effect.term() ? Answer.CONFIRMS : Answer.DEPOSES),
@@ -69,9 +65,12 @@ final class LeadershipCheck {
         }
     }
 
-    private long term(String other, KnownTerm answer) {
-        levels.put(other, answer.level());
-        return answer.term();
+    /** Returns the term of a reply, and records its feature level. */
+    private long term(String other, byte[] answer) {
+        String[] words = new String(answer, StandardCharsets.US_ASCII).split(" ", -1);
+        long term = Long.parseLong(words[0]);
+        levels.put(other, Integer.parseInt(words[1]));
+        return term;
     }
 
     private int clusterLevel(List<String> others) {

@@ -23,7 +23,7 @@ import java.util.Locale;
  * {@link RecordJson}. The leader or the caller may run release 0.4.0 during an upgrade, so the readers also accept its spellings.
  */
 enum RequestCodec {
-    PROMOTION("promote", List.of(PromotionRequest.class)) {
+    PROMOTION("promote", PromotionResult.Planned.class, List.of(PromotionRequest.class)) {
         // Release 0.4.0 takes only this prefix of the kind for a dry run, and would otherwise promote the replica.
         private static final String DRY_RUN = "DRY_RUN_OF_";
 
@@ -42,12 +42,13 @@ enum RequestCodec {
         Result readSuccess(JsonObject json) {
             return json.containsKey("tookMicros")
                     ? RecordJson.read(json, PromotionResult.Promoted.class)
-                    : RecordJson.read(json, PromotionResult.Planned.class);
+                    : super.readSuccess(json);
         }
     },
     /** The first field of a maintenance request is sent under the name of the request type. */
     MAINTENANCE(
             "upkeep",
+            MaintenanceResult.Done.class,
             List.of(
                     MaintenanceRequest.Pause.class,
                     MaintenanceRequest.Resume.class,
@@ -90,14 +91,9 @@ enum RequestCodec {
         private static String firstField(Class<?> type) {
             return type.getRecordComponents()[0].getName();
         }
-
-        @Override
-        Result readSuccess(JsonObject json) {
-            return RecordJson.read(json, MaintenanceResult.Done.class);
-        }
     },
     /** Operations use the same binary encoding as in the log. */
-    OPERATION("operate", List.of(OperationRequest.Start.class, OperationRequest.Control.class)) {
+    OPERATION("operate", Record.class, List.of(OperationRequest.Start.class, OperationRequest.Control.class)) {
         private static final String BYTES = "bytes";
 
         @Override
@@ -120,7 +116,7 @@ enum RequestCodec {
             return OperationCodec.decodeResult(json.getBinary(BYTES));
         }
     },
-    MANAGEMENT("custody", List.of(ManagementRequest.class)) {
+    MANAGEMENT("custody", ManagementResult.Accepted.class, List.of(ManagementRequest.class)) {
         // The prefix with which release 0.4.0 sends an action on a group.
         private static final String ON_GROUP = "ON_GROUP_";
 
@@ -138,27 +134,19 @@ enum RequestCodec {
             return super.readRequest(
                     json.copy().put("action", json.getString(ACTION).replace(ON_GROUP, "")));
         }
-
-        @Override
-        Result readSuccess(JsonObject json) {
-            return RecordJson.read(json, ManagementResult.Accepted.class);
-        }
     },
-    DRILL("drill", List.of(DrillRequest.class)) {
-        @Override
-        Result readSuccess(JsonObject json) {
-            return RecordJson.read(json, DrillResult.Started.class);
-        }
-    };
+    DRILL("drill", DrillResult.Started.class, List.of(DrillRequest.class));
 
     /** Release 0.4.0 sends a promotion with a zone or {@code force} to this address. */
     private static final String EXTENDED_PROMOTION = "promote-extended";
 
     final List<Class<? extends Record>> types;
     private final String address;
+    private final Class<? extends Record> success;
 
-    RequestCodec(String address, List<Class<? extends Record>> types) {
+    RequestCodec(String address, Class<? extends Record> success, List<Class<? extends Record>> types) {
         this.address = address;
+        this.success = success;
         this.types = types;
     }
 
@@ -196,5 +184,7 @@ enum RequestCodec {
     }
 
     /** Decodes a result that is not a refusal. */
-    abstract Result readSuccess(JsonObject json);
+    Result readSuccess(JsonObject json) {
+        return (Result) RecordJson.read(json, success);
+    }
 }

@@ -3,7 +3,7 @@ package io.slotkeeper.coordinator.group;
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.ClusterBus;
 import io.slotkeeper.bus.connection.MessageTransport;
-import io.slotkeeper.coordinator.JsonMessage;
+import io.slotkeeper.coordinator.PeerMessages;
 import io.slotkeeper.coordinator.Replacement;
 import io.slotkeeper.coordinator.consensus.Admission;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
@@ -264,7 +264,7 @@ public final class CoordinatorGroup implements Admission {
     static Future<Optional<CoordinatorInfo>> ask(MessageTransport transport, String peer) {
         return transport
                 .request(address(peer, "introduction"), EMPTY, QUERY_TIMEOUT_MILLIS)
-                .map(reply -> CoordinatorInfo.of(JsonMessage.decode(reply)))
+                .map(reply -> CoordinatorInfo.of(PeerMessages.decode(reply)))
                 .otherwise(Optional.empty());
     }
 
@@ -315,7 +315,7 @@ public final class CoordinatorGroup implements Admission {
     private void serve() {
         MessageTransport transport = bus.transport();
         transport.handleRequests(
-                address(id, "introduction"), question -> Future.succeededFuture(JsonMessage.encode(info().toJson())));
+                address(id, "introduction"), question -> Future.succeededFuture(PeerMessages.encode(info().toJson())));
         transport.handleRequests(
                 address(id, "expel"),
                 message -> changeVoters("Removing", message, (leaderLog, voter) -> leaderLog.removeVoter(voter.id())));
@@ -370,7 +370,7 @@ public final class CoordinatorGroup implements Admission {
     }
 
     private Future<byte[]> changeVoters(String action, byte[] message, BiConsumer<ConsensusLog, Voter> change) {
-        JsonObject body = JsonMessage.decode(message);
+        JsonObject body = PeerMessages.decode(message);
         Voter voter = new Voter(body.getString("name"), body.getString("address"));
         Callable<byte[]> work = () -> {
             ConsensusLog leaderLog = log.filter(ConsensusLog::isLeader)

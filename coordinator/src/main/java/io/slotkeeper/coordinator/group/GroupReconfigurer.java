@@ -4,7 +4,7 @@ import io.slotkeeper.bus.ClusterBus;
 import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.bus.connection.RequestFailedException;
 import io.slotkeeper.coordinator.Blocking;
-import io.slotkeeper.coordinator.JsonMessage;
+import io.slotkeeper.coordinator.PeerMessages;
 import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.coordinator.consensus.Voter;
@@ -63,7 +63,7 @@ public final class GroupReconfigurer implements GroupOperations {
                 CoordinatorGroup.address(id, "enrol"),
                 message -> Blocking.call(
                         "change-group",
-                        () -> JsonMessage.encode(executeAsLeader(GroupChange.of(JsonMessage.decode(message)))
+                        () -> PeerMessages.encode(executeAsLeader(GroupChange.of(PeerMessages.decode(message)))
                                 .toJson())));
     }
 
@@ -113,8 +113,8 @@ public final class GroupReconfigurer implements GroupOperations {
 
     private GroupChangeResult forward(String leader, GroupChange change) {
         try {
-            byte[] question = JsonMessage.encode(change.toJson());
-            return GroupChangeResult.of(JsonMessage.decode(CoordinatorGroup.await(
+            byte[] question = PeerMessages.encode(change.toJson());
+            return GroupChangeResult.of(PeerMessages.decode(CoordinatorGroup.await(
                     transport.request(CoordinatorGroup.address(leader, "enrol"), question, FORWARD_TIMEOUT_MILLIS))));
         } catch (CompletionException e) {
             return RequestFailedException.isUndelivered(e.getCause())

@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.group;
 
 import io.slotkeeper.bus.connection.MessageTransport;
-import io.slotkeeper.coordinator.JsonMessage;
+import io.slotkeeper.coordinator.PeerMessages;
 import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.vertx.core.json.JsonObject;
@@ -98,7 +98,7 @@ record VoterRegistration(
                 new JsonObject().put("id", self.id()).put("name", self.name()).put("address", self.address());
         try {
             CoordinatorGroup.await(transport.request(
-                    CoordinatorGroup.address(leader, action), JsonMessage.encode(body), CHANGE_TIMEOUT_MILLIS));
+                    CoordinatorGroup.address(leader, action), PeerMessages.encode(body), CHANGE_TIMEOUT_MILLIS));
         } catch (CompletionException e) {
             throw new IllegalStateException(e.getCause().getMessage(), e);
         }

@@ -4,20 +4,19 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The Micrometer metrics of slot map publishing. Thread-safe. */
 public final class CoordinatorMetrics {
-    private final AtomicLong subscribers = new AtomicLong();
+    final AtomicLong subscribers = new AtomicLong();
     private final AtomicLong bufferedBytes = new AtomicLong();
-    private final AtomicLong mapVersion = new AtomicLong();
+    final AtomicLong mapVersion = new AtomicLong();
     private final Counter changes;
     private final Counter snapshots;
-    private final Counter slowReaderSnapshots;
-    private final Counter channelFailures;
-    private final Counter channelDrops;
-    private final Timer publishTime;
+    final Counter slowReaderSnapshots;
+    final Counter channelFailures;
+    final Counter channelDrops;
+    final Timer publishTime;
 
     public CoordinatorMetrics(MeterRegistry registry) {
         gauge(registry, "slotkeeper.subscribers", "open slot map streams", subscribers);
@@ -59,18 +58,6 @@ public final class CoordinatorMetrics {
                 .register(registry);
     }
 
-    void subscribed() {
-        subscribers.incrementAndGet();
-    }
-
-    void unsubscribed() {
-        subscribers.decrementAndGet();
-    }
-
-    void version(long version) {
-        mapVersion.set(version);
-    }
-
     void sending(MapFrame frame) {
         bufferedBytes.addAndGet(frame.bytes().length());
         (frame.type() == MapFrame.Type.CHANGE ? changes : snapshots).increment();
@@ -78,22 +65,6 @@ public final class CoordinatorMetrics {
 
     void flushed(MapFrame frame) {
         bufferedBytes.addAndGet(-frame.bytes().length());
-    }
-
-    void slowReaderCaughtUp() {
-        slowReaderSnapshots.increment();
-    }
-
-    void channelFailed() {
-        channelFailures.increment();
-    }
-
-    void channelDropped(int count) {
-        channelDrops.increment(count);
-    }
-
-    void publishTook(long nanos) {
-        publishTime.record(nanos, TimeUnit.NANOSECONDS);
     }
 
     /** Returns the number of open streams. */

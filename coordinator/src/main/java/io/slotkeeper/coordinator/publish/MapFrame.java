@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.publish;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import java.util.Locale;
 
 /**
  * An encoded message about the slot map. A frame is encoded once and shared by all receivers. Thread-safe.
@@ -15,19 +16,13 @@ public record MapFrame(Type type, long version, String text, Buffer bytes) {
     /** The kind of content in a frame. */
     public enum Type {
         /** The whole map. */
-        SNAPSHOT("snapshot"),
+        SNAPSHOT,
         /** The shards that one change replaced. */
-        CHANGE("change");
-
-        private final String label;
-
-        Type(String label) {
-            this.label = label;
-        }
+        CHANGE;
 
         /** Returns the value of the JSON field {@code type}. */
         public String label() {
-            return label;
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 

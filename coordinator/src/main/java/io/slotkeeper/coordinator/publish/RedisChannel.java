@@ -97,7 +97,7 @@ public final class RedisChannel {
 
     private void dropOldest() {
         MapFrame oldest = pending.remove();
-        metrics.channelDropped(1);
+        metrics.channelDrops.increment(1);
         if (!overflowing) {
             overflowing = true;
             LOG.warn(
@@ -138,7 +138,7 @@ public final class RedisChannel {
                             + " leader. The next leader repeats the newest change.",
                     pending.getFirst().version(),
                     pending.getLast().version());
-            metrics.channelDropped(pending.size());
+            metrics.channelDrops.increment(pending.size());
             pending.clear();
         }
         Optional<String> agent = nextAgent();
@@ -172,7 +172,7 @@ public final class RedisChannel {
     }
 
     private void onFailed(MapFrame frame, String agent, Throwable failure) {
-        metrics.channelFailed();
+        metrics.channelFailures.increment();
         failed.add(agent);
         if (++failuresInARow == ATTEMPTS_PER_ROUND) {
             LOG.warn(

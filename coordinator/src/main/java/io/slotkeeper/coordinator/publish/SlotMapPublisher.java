@@ -8,9 +8,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -28,66 +28,50 @@ public final class SlotMapPublisher {
     public static final String ADDRESS = "slotkeeper.slots";
 
     private static final Logger LOG = LoggerFactory.getLogger(SlotMapPublisher.class);
-    private static final long PING_MILLIS = 10_000;
 
     private final ChangeLog log = new ChangeLog(ChangeLog.DEFAULT_CAPACITY);
-    private final SnapshotCache snapshots = new SnapshotCache();
     private final List<SubscriberGroup> groups = new CopyOnWriteArrayList<>();
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<MapFrame>> channels = new CopyOnWriteArrayList<>();
     private final List<Runnable> withholdListeners = new CopyOnWriteArrayList<>();
-    private final FrameSource source = new Source();
     private final EventBus bus;
     private final BooleanSupplier isLeader;
     private final boolean busShared;
     private final CoordinatorMetrics metrics;
-    private final PublishListener listener;
-    private final long pingMillis;
+    private final BiConsumer<Long, Long> listener;
     private volatile SlotMap current = SlotMap.empty();
     private volatile boolean hasLeaderContact = true;
     private volatile MapStanding standing = MapStanding.SERVED;
     private volatile Supplier<Future<Boolean>> currency = () -> Future.succeededFuture(false);
 
+    private final Object snapshotLock = new Object();
+    private MapFrame lastSnapshot = FrameEncoder.snapshot(SlotMap.empty());
+
     /**
      * Creates a publisher with an empty map. Pass the recovered map to {@link #replaced}.
      *
-     * @param bus the event bus on which the leader publishes
-     * @param isLeader whether this coordinator is the leader; called for every change, and must not block
-     * @param metrics the metrics to update
-     * @param listener notified when a change has been sent to all subscribers
-     */
-    public SlotMapPublisher(
-            EventBus bus, BooleanSupplier isLeader, CoordinatorMetrics metrics, PublishListener listener) {
-        this(bus, true, isLeader, metrics, listener, PING_MILLIS);
-    }
-
-    /**
-     * Creates a publisher with an empty map, for a shared or a local event bus.
-     *
      * @param busShared whether all coordinators share one event bus; if not, each coordinator publishes on its own bus
+     * @param isLeader whether this coordinator is the leader; called for every change, and must not block
+     * @param listener receives a version, and the microseconds until it was written to the socket of every subscriber that keeps up. Called on
+     *     an event loop, once per change and in any order; must not block
      */
     public SlotMapPublisher(
             EventBus bus,
             boolean busShared,
             BooleanSupplier isLeader,
             CoordinatorMetrics metrics,
-            PublishListener listener) {
-        this(bus, busShared, isLeader, metrics, listener, PING_MILLIS);
-    }
-
-    SlotMapPublisher(
-            EventBus bus,
-            boolean busShared,
-            BooleanSupplier isLeader,
-            CoordinatorMetrics metrics,
-            PublishListener listener,
-            long pingMillis) {
-        this.pingMillis = pingMillis;
+            BiConsumer<Long, Long> listener) {
         this.bus = bus;
         this.busShared = busShared;
         this.isLeader = isLeader;
         this.metrics = metrics;
         this.listener = listener;
+    }
+
+    /** Creates a publisher for a shared event bus. */
+    public SlotMapPublisher(
+            EventBus bus, BooleanSupplier isLeader, CoordinatorMetrics metrics, BiConsumer<Long, Long> listener) {
+        this(bus, true, isLeader, metrics, listener);
     }
 
     /**
@@ -121,14 +105,16 @@ public final class SlotMapPublisher {
         long start = System.nanoTime();
         current = map;
         log.resetTo(map.version());
-        distribute(snapshots.of(map), start);
+        distribute(snapshot(), start);
     }
 
     private void distribute(MapFrame frame, long start) {
-        metrics.version(frame.version());
-        List<SubscriberGroup> targets = List.copyOf(groups);
-        Publication publication = new Publication(targets.size(), start, nanos -> onDelivered(frame.version(), nanos));
-        targets.forEach(group -> group.wake(publication));
+        metrics.mapVersion.set(frame.version());
+        Future.all(groups.stream().map(SubscriberGroup::wake).toList()).onSuccess(_ -> {
+            long nanos = System.nanoTime() - start;
+            metrics.publishTime.record(nanos, TimeUnit.NANOSECONDS);
+            listener.accept(frame.version(), TimeUnit.NANOSECONDS.toMicros(nanos));
+        });
         changeListeners.forEach(Runnable::run);
         boolean leading = isLeader.getAsBoolean();
         if (!busShared || leading) {
@@ -137,11 +123,6 @@ public final class SlotMapPublisher {
         if (leading) {
             channels.forEach(channel -> channel.accept(frame));
         }
-    }
-
-    private void onDelivered(long version, long nanos) {
-        metrics.publishTook(nanos);
-        listener.published(version, TimeUnit.NANOSECONDS.toMicros(nanos));
     }
 
     /**
@@ -258,14 +239,29 @@ public final class SlotMapPublisher {
         channels.add(channel);
     }
 
-    /** Returns a snapshot frame of the newest published map. */
+    /** Returns a snapshot frame of the newest published map. Each version is encoded once, on first use. */
     public MapFrame snapshot() {
-        return snapshots.of(current);
+        SlotMap map = current;
+        synchronized (snapshotLock) {
+            if (map.version() != lastSnapshot.version()) {
+                lastSnapshot = FrameEncoder.snapshot(map);
+            }
+            return lastSnapshot;
+        }
+    }
+
+    ChangeLog changes() {
+        return log;
+    }
+
+    /** Returns whether this coordinator is the leader, in which case no client can have a newer version. */
+    boolean isAuthoritative() {
+        return isLeader.getAsBoolean();
     }
 
     /** Creates the subscriber group for an event loop that accepts subscribers. */
     public SubscriberGroup openGroup(Context context) {
-        SubscriberGroup group = new SubscriberGroup(context, source, metrics, pingMillis);
+        SubscriberGroup group = new SubscriberGroup(context, this, metrics, SubscriberGroup.PING_MILLIS);
         groups.add(group);
         return group;
     }
@@ -274,42 +270,5 @@ public final class SlotMapPublisher {
     public void closeGroup(SubscriberGroup group) {
         groups.remove(group);
         group.close();
-    }
-
-    private final class Source implements FrameSource {
-        @Override
-        public long head() {
-            return log.head();
-        }
-
-        @Override
-        public Optional<MapFrame> change(long version) {
-            return log.change(version);
-        }
-
-        @Override
-        public boolean reachesBackTo(long version) {
-            return log.reachesBackTo(version);
-        }
-
-        @Override
-        public boolean isAuthoritative() {
-            return isLeader.getAsBoolean();
-        }
-
-        @Override
-        public boolean hasLeaderContact() {
-            return hasLeaderContact;
-        }
-
-        @Override
-        public Future<Boolean> isCurrent() {
-            return SlotMapPublisher.this.isCurrent();
-        }
-
-        @Override
-        public MapFrame snapshot() {
-            return SlotMapPublisher.this.snapshot();
-        }
     }
 }

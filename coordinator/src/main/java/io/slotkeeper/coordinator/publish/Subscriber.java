@@ -45,7 +45,8 @@ final class Subscriber {
     private static final Pattern QUESTION = Pattern.compile("current ([0-9]{1,18})");
 
     private final ServerWebSocket socket;
-    private final FrameSource source;
+    private final SlotMapPublisher source;
+    private final ChangeLog log;
     private final CoordinatorMetrics metrics;
     private long next;
     private long buffered;
@@ -57,9 +58,10 @@ final class Subscriber {
     /** The number of the newest question that is not answered yet. */
     private OptionalLong question = OptionalLong.empty();
 
-    Subscriber(ServerWebSocket socket, FrameSource source, CoordinatorMetrics metrics) {
+    Subscriber(ServerWebSocket socket, SlotMapPublisher source, CoordinatorMetrics metrics) {
         this.socket = socket;
         this.source = source;
+        this.log = source.changes();
         this.metrics = metrics;
     }
 
@@ -68,8 +70,8 @@ final class Subscriber {
         socket.frameHandler(this::received);
         socket.pongHandler(pong -> unanswered = 0);
         socket.exceptionHandler(e -> LOG.debug("The stream to {} failed: {}", socket.remoteAddress(), e.toString()));
-        boolean ahead = since.isPresent() && since.getAsLong() > source.head() && !source.isAuthoritative();
-        if (ahead || (since.isPresent() && source.reachesBackTo(since.getAsLong()))) {
+        boolean ahead = since.isPresent() && since.getAsLong() > log.head() && !source.isAuthoritative();
+        if (ahead || (since.isPresent() && log.reachesBackTo(since.getAsLong()))) {
             next = since.getAsLong() + 1;
             replaying = true;
         } else {
@@ -84,8 +86,8 @@ final class Subscriber {
             return;
         }
         advancing = true;
-        while (!behind && next <= source.head() && checkRoom()) {
-            Optional<MapFrame> change = source.change(next);
+        while (!behind && next <= log.head() && checkRoom()) {
+            Optional<MapFrame> change = log.change(next);
             if (change.isPresent()) {
                 next++;
                 send(change.get());
@@ -93,7 +95,7 @@ final class Subscriber {
                 sendSnapshot();
             }
         }
-        replaying &= next <= source.head() || isAhead();
+        replaying &= next <= log.head() || isAhead();
         advancing = false;
     }
 
@@ -127,7 +129,7 @@ final class Subscriber {
         }
         if (behind && buffered == 0) {
             behind = false;
-            metrics.slowReaderCaughtUp();
+            metrics.slowReaderSnapshots.increment();
             sendSnapshot();
             advance();
         } else if (replaying && buffered <= BUFFER_LIMIT / 2) {
@@ -137,14 +139,14 @@ final class Subscriber {
 
     /** Returns whether the client has a version that this coordinator does not have. */
     boolean isAhead() {
-        return next > source.head() + 1;
+        return next > log.head() + 1;
     }
 
     /** Closes the stream because this coordinator has not caught up with the client's version. */
     void closeAsAhead() {
         close(
                 TRY_AGAIN_LATER,
-                "this coordinator is at version " + source.head() + " and does not have version " + (next - 1)
+                "this coordinator is at version " + log.head() + " and does not have version " + (next - 1)
                         + " yet; connect to another one");
     }
 
@@ -197,7 +199,7 @@ final class Subscriber {
     private void answer(boolean current) {
         long number = question.orElseThrow();
         question = OptionalLong.empty();
-        long version = source.head();
+        long version = log.head();
         if (!current || closing || socket.isClosed()) {
             return;
         }

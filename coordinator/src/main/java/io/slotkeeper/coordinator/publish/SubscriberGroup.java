@@ -1,6 +1,8 @@
 package io.slotkeeper.coordinator.publish;
 
 import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.http.ServerWebSocket;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,6 +21,8 @@ import java.util.Set;
  * follows for the rest.
  */
 public final class SubscriberGroup {
+    static final long PING_MILLIS = 10_000;
+
     private static final int SLICE = 128;
     /**
      * How long a subscriber may stay ahead. A follower can receive a change slightly later than the leader's
@@ -27,14 +31,14 @@ public final class SubscriberGroup {
     private static final long CATCH_UP_MILLIS = 1_000;
 
     private final Context context;
-    private final FrameSource source;
+    private final SlotMapPublisher source;
     private final CoordinatorMetrics metrics;
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
-    private final Queue<Publication> waiting = new ArrayDeque<>();
+    private final Queue<Promise<Void>> waiting = new ArrayDeque<>();
     private final long pingTimer;
     private boolean passRunning;
 
-    SubscriberGroup(Context context, FrameSource source, CoordinatorMetrics metrics, long pingMillis) {
+    SubscriberGroup(Context context, SlotMapPublisher source, CoordinatorMetrics metrics, long pingMillis) {
         this.context = context;
         this.source = source;
         this.metrics = metrics;
@@ -50,10 +54,10 @@ public final class SubscriberGroup {
     public void add(ServerWebSocket socket, OptionalLong since) {
         Subscriber subscriber = new Subscriber(socket, source, metrics);
         subscribers.add(subscriber);
-        metrics.subscribed();
+        metrics.subscribers.incrementAndGet();
         socket.closeHandler(closed -> {
             subscribers.remove(subscriber);
-            metrics.unsubscribed();
+            metrics.subscribers.decrementAndGet();
         });
         subscriber.open(since);
         if (!hasLeaderContact()) {
@@ -80,31 +84,33 @@ public final class SubscriberGroup {
         context.runOnContext(lost -> List.copyOf(subscribers).forEach(Subscriber::closeWithoutLeader));
     }
 
-    /** Sends new changes to all subscribers. May be called from any thread. */
-    void wake(Publication publication) {
+    /** Sends new changes to all subscribers. May be called from any thread; the future completes on this event loop. */
+    Future<Void> wake() {
+        Promise<Void> publication = Promise.promise();
         context.runOnContext(woken -> {
             waiting.add(publication);
             if (!passRunning) {
                 pass();
             }
         });
+        return publication.future();
     }
 
     private void pass() {
         passRunning = true;
-        List<Publication> publications = List.copyOf(waiting);
+        List<Promise<Void>> publications = List.copyOf(waiting);
         waiting.clear();
         slice(new ArrayList<>(subscribers), 0, publications);
     }
 
-    private void slice(List<Subscriber> all, int from, List<Publication> publications) {
+    private void slice(List<Subscriber> all, int from, List<Promise<Void>> publications) {
         int end = Math.min(all.size(), from + SLICE);
         all.subList(from, end).forEach(Subscriber::advance);
         if (end < all.size()) {
             context.runOnContext(later -> slice(all, end, publications));
             return;
         }
-        publications.forEach(Publication::groupServed);
+        publications.forEach(Promise::complete);
         passRunning = false;
         if (!waiting.isEmpty()) {
             pass();

@@ -1,6 +1,7 @@
 package io.slotkeeper.coordinator.publish;
 
 import io.slotkeeper.bus.connection.MessageTransport;
+import io.slotkeeper.coordinator.PeerMessages;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -9,31 +10,19 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /** Gives a {@link CurrencyCheck} access to the local log, and to the other coordinators' logs over the control connections. */
-public final class VoterLogs implements CurrencyCheck.Logs {
-    private final String self;
-    private final MessageTransport transport;
-    private final ConsensusLog log;
-    private final SlotMapPublisher publisher;
+public record VoterLogs(String self, MessageTransport transport, ConsensusLog log, SlotMapPublisher publisher)
+        implements CurrencyCheck.Logs {
 
-    private VoterLogs(String self, MessageTransport transport, ConsensusLog log, SlotMapPublisher publisher) {
-        this.self = self;
-        this.transport = transport;
-        this.log = log;
-        this.publisher = publisher;
-    }
+    private static final String REQUEST = "last-index";
 
     /** Starts answering the other coordinators, and returns the check for this coordinator's map. */
     public static CurrencyCheck serve(
             Vertx vertx, String self, MessageTransport transport, ConsensusLog log, SlotMapPublisher publisher) {
         transport.handleRequests(
-                address(self),
+                PeerMessages.address(self, REQUEST),
                 question -> Future.succeededFuture(
                         ByteBuffer.allocate(Long.BYTES).putLong(log.lastIndex()).array()));
         return new CurrencyCheck(vertx, new VoterLogs(self, transport, log, publisher));
-    }
-
-    private static String address(String coordinator) {
-        return "slotkeeper.internal.coordinator." + coordinator + ".last-index";
     }
 
     @Override
@@ -45,7 +34,7 @@ public final class VoterLogs implements CurrencyCheck.Logs {
         return voter.equals(self)
                 ? Future.succeededFuture(log.lastIndex())
                 : transport
-                        .request(address(voter), new byte[0], CurrencyCheck.ROUND_MILLIS)
+                        .request(PeerMessages.address(voter, REQUEST), new byte[0], CurrencyCheck.ROUND_MILLIS)
                         .map(answer -> ByteBuffer.wrap(answer).getLong());
     }
 

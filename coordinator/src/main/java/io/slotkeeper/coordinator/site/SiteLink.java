@@ -3,6 +3,7 @@ package io.slotkeeper.coordinator.site;
 import io.slotkeeper.bus.ClusterBus;
 import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.bus.connection.PeriodicTimer;
+import io.slotkeeper.coordinator.PeerMessages;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.core.diagnosis.Action;
 import io.slotkeeper.core.protocol.FeatureLevel;
@@ -100,7 +101,7 @@ public final class SiteLink implements SiteOperations {
     }
 
     private static String stateAddress(String coordinator) {
-        return "slotkeeper.internal.coordinator." + coordinator + ".state";
+        return PeerMessages.address(coordinator, "state");
     }
 
     private Role role() {

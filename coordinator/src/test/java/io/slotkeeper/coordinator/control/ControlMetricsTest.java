@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.bus.BuildInfo;
-import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.overview.ClusterOverview;
@@ -43,7 +42,7 @@ class ControlMetricsTest {
                         List.of(),
                         Optional.of(new LiveProgress(3, 40, 4000, 900, 50, 5000, 12_500, "")),
                         List.of()),
-                new ClusterLoad());
+                _ -> Optional.empty());
 
         String page = Files.readString(PAGE);
         assertThat(HELP.matcher(registry.scrape()).results().toList())

@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.coordinator.JsonMessage;
+import io.slotkeeper.coordinator.PeerMessages;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -31,7 +31,7 @@ class DiagnosisCallsTest {
     }
 
     private static ClusterOverview merge(ClusterOverview own, ClusterOverview leader) {
-        return DiagnosisCalls.merge(own, JsonMessage.decode(JsonMessage.encode(DiagnosisCalls.write(leader))));
+        return DiagnosisCalls.merge(own, PeerMessages.decode(PeerMessages.encode(DiagnosisCalls.write(leader))));
     }
 
     private static ClusterOverview healthy(long epoch) {

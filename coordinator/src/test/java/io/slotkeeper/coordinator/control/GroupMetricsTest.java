@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.coordinator.api.RunningApi;
 import io.slotkeeper.core.map.ShardState;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class GroupMetricsTest {
@@ -13,7 +14,7 @@ class GroupMetricsTest {
             api.operations.servers().publish("Jobs.eu", ShardState.ACTIVE, 7000, 7001);
             api.operations.servers().publish("cache", ShardState.OBSERVED, 7002, 7003);
 
-            new GroupMetrics(api.registry).observe(api.operations.overview().result());
+            new ControlMetrics(api.registry).observe(api.operations.overview().result(), _ -> Optional.empty());
 
             assertThat(api.registry.scrape().lines())
                     .contains(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.bus.connection.ConnectionManager;
 import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
+import io.slotkeeper.coordinator.consensus.Voter;
 import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.protocol.AddressNames;
@@ -16,14 +17,15 @@ import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +38,7 @@ class LeadershipCheckTest {
     private final MessageTransport transport = new ConnectionManager(vertx).transport();
     private final BlockingQueue<ControlEvent> events = new LinkedBlockingQueue<>();
     private volatile boolean isolated;
+    private volatile List<Voter> voters = List.of();
     private final AtomicInteger stepDowns = new AtomicInteger();
 
     @AfterEach
@@ -60,9 +63,8 @@ class LeadershipCheckTest {
 
     @Test
     void theAnswerHasTermAndLevel() {
-        ControlPorts ports = new ControlPorts(
-                "c1", () -> Set.of("c1"), transport, new Inbox(), new Leader(7, true), null, state -> {});
-        new LeadershipCheck(transport, ports, events::add).serve();
+        ControlPorts ports = new ControlPorts("c1", transport, new Inbox(), new Leader(7, true), null, state -> {});
+        new LeadershipCheck(ports, events::add).serve();
 
         assertThat(transport.request(AddressNames.term("c1"), new byte[1], 1000).await())
                 .isEqualTo(("7 " + FeatureLevel.LATEST).getBytes(US_ASCII));
@@ -128,10 +130,10 @@ class LeadershipCheckTest {
     }
 
     private ControlEvent check(ConsensusLog log, String... peers) {
+        voters = Stream.of(peers).map(id -> new Voter(id, id + ":1")).toList();
 
-        ControlPorts ports =
-                new ControlPorts("c1", () -> Set.of(peers), transport, new Inbox(), log, null, state -> {});
-        LeadershipCheck check = new LeadershipCheck(transport, ports, events::add);
+        ControlPorts ports = new ControlPorts("c1", transport, new Inbox(), log, null, state -> {});
+        LeadershipCheck check = new LeadershipCheck(ports, events::add);
         vertx.getOrCreateContext().runOnContext(v -> check.confirm(new Effect.ConfirmLeadership(3, 7)));
         try {
             ControlEvent first = events.poll(5, TimeUnit.SECONDS);
@@ -154,6 +156,11 @@ class LeadershipCheckTest {
         @Override
         public long term() {
             return term;
+        }
+
+        @Override
+        public List<Voter> voters() {
+            return voters;
         }
 
         @Override

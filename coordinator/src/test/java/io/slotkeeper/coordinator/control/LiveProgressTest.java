@@ -37,8 +37,8 @@ class LiveProgressTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final Control follower =
             new Control("c1", "", ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
-    private final SlotMapPublisher publisher =
-            new SlotMapPublisher(vertx.eventBus(), () -> false, new CoordinatorMetrics(registry), follower::published);
+    private final SlotMapPublisher publisher = new SlotMapPublisher(
+            vertx.eventBus(), true, () -> false, new CoordinatorMetrics(registry), follower::published);
     private final FollowingLog log = new FollowingLog();
 
     @BeforeEach
@@ -57,7 +57,8 @@ class LiveProgressTest {
 
     @Test
     void aFollowerReturnsTheLeadersProgress() {
-        new LiveProgressCalls(transport).serve("c2", () -> Future.succeededFuture(Optional.of(KNOWN_TO_LEADER)));
+        new LeaderForwarder(vertx, transport, () -> 0)
+                .serveProgress("c2", () -> Future.succeededFuture(Optional.of(KNOWN_TO_LEADER)));
         assertThat(RunningApi.await(follower.liveProgress())).contains(KNOWN_TO_LEADER);
     }
 
@@ -68,8 +69,9 @@ class LiveProgressTest {
 
     @Test
     void aFollowerReturnsItsOwnViewWhenTheLeaderDoesNotReply() {
-        new LiveProgressCalls(transport)
-                .serve("c2", () -> Promise.<Optional<LiveProgress>>promise().future());
+        new LeaderForwarder(vertx, transport, () -> 0)
+                .serveProgress(
+                        "c2", () -> Promise.<Optional<LiveProgress>>promise().future());
         assertOwnView();
     }
 

@@ -38,7 +38,7 @@ class ReplayTest {
     private final Control control =
             new Control("c1", "", ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
     private final SlotMapPublisher publisher =
-            new SlotMapPublisher(vertx.eventBus(), control::isLeader, metrics, control::published);
+            new SlotMapPublisher(vertx.eventBus(), true, control::isLeader, metrics, control::published);
     private final LeadingLog log = new LeadingLog();
     private final List<Long> onBus = new CopyOnWriteArrayList<>();
 
@@ -92,7 +92,7 @@ class ReplayTest {
         private long index;
 
         LeadingLog() {
-            super(new SlotMapPublisher(vertx.eventBus(), () -> false, metrics, (version, micros) -> {}));
+            super(new SlotMapPublisher(vertx.eventBus(), true, () -> false, metrics, (version, micros) -> {}));
         }
 
         void switchOver() {

@@ -31,12 +31,12 @@ class ShardLoadMetricsTest {
                         NodeLoad.CPU_MICROS_PER_SECOND,
                         250_000L));
 
-        ShardLoadMetrics metrics = new ShardLoadMetrics(registry);
-        metrics.observe(
+        ControlMetrics metrics = new ControlMetrics(registry);
+        metrics.observeLoad(
                 List.of(shard(1), shard(2)),
                 agent -> Optional.of(load).filter(each -> each.agent().equals(agent)));
 
-        assertThat(registry.scrape().lines().filter(line -> !line.startsWith("#")))
+        assertThat(registry.scrape().lines().filter(line -> line.startsWith("slotkeeper_shard_")))
                 .containsExactlyInAnyOrder(
                         "slotkeeper_shard_memory_bytes{shard=\"s1\"} 5000.0",
                         "slotkeeper_shard_memory_limit_bytes{shard=\"s1\"} 9000.0",

@@ -23,10 +23,9 @@ class SilentClientTest {
         Vertx vertx = Vertx.vertx();
         try {
             var metrics = new CoordinatorMetrics(new SimpleMeterRegistry());
-            var publisher =
-                    new SlotMapPublisher(vertx.eventBus(), true, () -> false, metrics, (v, micros) -> {}, PING_MILLIS);
+            var publisher = new SlotMapPublisher(vertx.eventBus(), true, () -> false, metrics, (v, micros) -> {});
             var context = vertx.getOrCreateContext();
-            SubscriberGroup group = publisher.openGroup(context);
+            SubscriberGroup group = new SubscriberGroup(context, publisher, metrics, PING_MILLIS);
             int port = RunningApi.await(listen(vertx, context, group));
             WebSocketClient client = vertx.createWebSocketClient();
             WebSocket responsive = RunningApi.await(client.connect(port, "127.0.0.1", "/v1/slots/stream"));

@@ -14,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Probes which server, if any, responds at a node's address. Use an instance on one event loop only.
@@ -31,6 +33,9 @@ public final class RedisPing {
 
     private static final int TLS_ALERT = 21;
     private static final int TLS_HANDSHAKE = 22;
+
+    private static final int MAX_INFO_BYTES = 8192;
+    private static final Pattern RUN_ID = Pattern.compile("\nrun_id:([0-9a-f]{40})\r");
 
     private final Vertx vertx;
     private final NetClient client;
@@ -62,6 +67,23 @@ public final class RedisPing {
      */
     public Future<Presence> probeStandalone(String host, int port) {
         return probeWith(host, port, RedisPing::standaloneResult);
+    }
+
+    /**
+     * Reads a server's run ID with {@code INFO server}. Without credentials, this works only for a server without a password and without TLS.
+     * The result is empty for other servers, and the future never fails.
+     */
+    public Future<String> runId(String host, int port) {
+        return exchange(Buffer.buffer("INFO server\r\n"), host, port, RedisPing::runIdResult)
+                .otherwise("");
+    }
+
+    private static Optional<String> runIdResult(Buffer received) {
+        Matcher found = RUN_ID.matcher(received.toString(StandardCharsets.ISO_8859_1));
+        if (found.find()) {
+            return Optional.of(found.group(1));
+        }
+        return received.getByte(0) != '$' || received.length() > MAX_INFO_BYTES ? Optional.of("") : Optional.empty();
     }
 
     /** Only a server in cluster mode replies to {@code CLUSTER MYID} with anything but an error. */
@@ -102,8 +124,7 @@ public final class RedisPing {
         return first == TLS_ALERT || first == TLS_HANDSHAKE;
     }
 
-    private Future<Presence> exchange(
-            Buffer request, String host, int port, Function<Buffer, Optional<Presence>> parser) {
+    private <T> Future<T> exchange(Buffer request, String host, int port, Function<Buffer, Optional<T>> parser) {
         return HostNames.SYSTEM
                 .resolve(vertx, SocketAddress.inetSocketAddress(port, host))
                 .compose(remote -> client.connect(
@@ -111,9 +132,8 @@ public final class RedisPing {
                 .compose(socket -> readReply(socket, request, parser));
     }
 
-    private static Future<Presence> readReply(
-            NetSocket socket, Buffer request, Function<Buffer, Optional<Presence>> parser) {
-        Promise<Presence> answered = Promise.promise();
+    private static <T> Future<T> readReply(NetSocket socket, Buffer request, Function<Buffer, Optional<T>> parser) {
+        Promise<T> answered = Promise.promise();
         Buffer received = Buffer.buffer();
         socket.handler(bytes -> {
             received.appendBuffer(bytes);
