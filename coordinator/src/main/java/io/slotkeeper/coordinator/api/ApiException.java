@@ -25,8 +25,20 @@ final class ApiException extends RuntimeException {
         this.code = code.name();
     }
 
-    ApiException(Result.Refused refused) {
-        this(refused.code(), refused.text());
+    static ApiException invalid(String message) {
+        return new ApiException(ProblemCode.INVALID_REQUEST, message);
+    }
+
+    static ApiException missing(String field, String advice) {
+        return invalid("field " + field + " is missing; " + advice);
+    }
+
+    /** Returns a result, or throws if it is a refusal. */
+    static <R extends Result> R unlessRefused(R result) {
+        if (result instanceof Result.Refused refused) {
+            throw new ApiException(refused.code(), refused.text());
+        }
+        return result;
     }
 
     /** Refuses a request for the map unless the coordinator serves the part that it asks for; see {@link MapStanding}. */

@@ -4,27 +4,29 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slotkeeper.coordinator.group.MissingCoordinators;
 import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.publish.FrameEncoder;
 import io.slotkeeper.core.map.Node;
-import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.overview.ShardStatus;
 import io.slotkeeper.core.protocol.NodeLoad;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.HistoryEntry;
 import io.slotkeeper.core.raftlog.Maintenance;
 import io.slotkeeper.core.raftlog.ReasonCodes;
-import io.slotkeeper.core.request.MaintenanceResult;
-import io.slotkeeper.core.request.PromotionResult;
+import io.vertx.core.Future;
+import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Builds the JSON documents of the REST API. Stateless and thread-safe. */
 public final class ApiJson {
@@ -39,19 +41,23 @@ public final class ApiJson {
             NodeLoad.CPU_MICROS_PER_SECOND,
             NodeLoad.SLOWEST_ANSWER_MICROS);
 
+    private static final String MAY_BE_OUTDATED =
+            "This coordinator has no leader, and its agents do not confirm its map, so this status may be outdated.";
+
     private ApiJson() {}
 
     static ObjectNode object() {
         return JSON.objectNode();
     }
 
-    /** Describes a slot and the shard that serves it. */
-    static ObjectNode slot(int slot, Shard shard, SlotMap map) {
-        ObjectNode json = JSON.objectNode().put("slot", slot).put("shard", shard.id());
-        json.put("version", map.version()).set("primary", FrameEncoder.node(shard.primary(), map));
-        ArrayNode replicas = json.putArray("replicas");
-        shard.replicas().forEach(replica -> replicas.add(FrameEncoder.node(replica, map)));
-        return FrameEncoder.withInSyncSet(json, shard, map);
+    /** Returns the name of a constant in the API: {@code KILL_AGENT} becomes {@code kill-agent}. */
+    static String label(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the shard, or null for the whole cluster. */
+    static String scope(String shard) {
+        return shard.equals(Maintenance.CLUSTER) ? null : shard;
     }
 
     /** Describes a shard of the slot map, together with its analysis results if there are any. */
@@ -101,29 +107,21 @@ public final class ApiJson {
             ArrayNode sentinels = json.put("group", group).putArray("sentinels");
             status.sentinels().forEach(sentinels::add);
         });
+        Optional<ReportedNodeState> state = status.reportedState();
         json.put(
                 "serverVersion",
                 status.release()
                         .filter(release -> release.valkey())
                         .map(valkey -> valkey.major() + "." + valkey.minor() + "." + valkey.patch())
-                        .or(() -> status.reportedState().map(nodeState -> nodeState.serverVersion()))
+                        .or(() -> state.map(ReportedNodeState::serverVersion))
                         .orElse(null));
         status.release().ifPresent(release -> json.put("engine", release.valkey() ? "valkey" : "redis"));
-        json.put(
-                "offset",
-                status.reportedState().map(nodeState -> nodeState.offset()).orElse(null));
-        json.put(
-                "keys",
-                status.reportedState().map(nodeState -> nodeState.keys()).orElse(null));
-        json.put(
-                "linkUp",
-                status.reportedState().map(nodeState -> nodeState.linkUp()).orElse(null));
-        json.put(
-                "runId",
-                status.reportedState().map(nodeState -> nodeState.runId()).orElse(null));
+        json.put("offset", state.map(ReportedNodeState::offset).orElse(null));
+        json.put("keys", state.map(ReportedNodeState::keys).orElse(null));
+        json.put("linkUp", state.map(ReportedNodeState::linkUp).orElse(null));
+        json.put("runId", state.map(ReportedNodeState::runId).orElse(null));
         json.put("synced", status.isInSync());
-        Optional<NodeLoad> nodeLoad = load.of(status.agent());
-        json.set("load", nodeLoad.map(ApiJson::load).orElse(null));
+        json.set("load", load.of(status.agent()).map(ApiJson::load).orElse(null));
         json.put("problem", status.problem().name())
                 .put("problemText", status.problem().text())
                 .put("note", status.note());
@@ -136,10 +134,10 @@ public final class ApiJson {
         return json;
     }
 
-    static ArrayNode nodes(List<NodeStatus> nodes, CoordinatorOperations operations, MemberStates members) {
-        SlotMap map = operations.state().map();
+    static ArrayNode nodes(List<NodeStatus> nodes, ApiServices services) {
+        SlotMap map = services.operations().state().map();
         ArrayNode array = JSON.arrayNode();
-        nodes.forEach(node -> array.add(node(node, map, operations.load(), members)));
+        nodes.forEach(node -> array.add(node(node, map, services.operations().load(), services.memberStates())));
         return array;
     }
 
@@ -153,13 +151,6 @@ public final class ApiJson {
         return overview.shards().stream()
                 .filter(status -> status.shard().id().equals(shard))
                 .findFirst();
-    }
-
-    static ObjectNode status(CoordinatorOperations operations, ClusterOverview overview, MemberStates members) {
-        ObjectNode json = summary(operations, overview);
-        json.set("nodes", nodes(overview.nodes(), operations, members));
-        json.set("shards", shards(operations.state(), overview));
-        return json;
     }
 
     /** Describes the overall state of the cluster, without nodes and shards. */
@@ -184,6 +175,44 @@ public final class ApiJson {
         return json;
     }
 
+    /** Adds the cluster name, the coordinators of the group and the caller's access level to a status response. */
+    static ObjectNode addMembers(ObjectNode status, ApiServices services, RoutingContext ctx) {
+        services.clusterName().ifPresent(name -> status.put("clusterName", name));
+        if (services.access().isInsecure()) {
+            status.put("insecure", true);
+        }
+        status.put("access", HttpAccess.isAdmin(ctx) ? "admin" : "read");
+        ArrayNode coordinators = status.putArray("coordinators");
+        services.group()
+                .members()
+                .forEach(member -> coordinators
+                        .addObject()
+                        .put("id", member.id())
+                        .put("present", member.present())
+                        .put(
+                                "url",
+                                member.http()
+                                        .map(http -> services.scheme() + http)
+                                        .orElse(null)));
+        services.group().missingCoordinators().ifPresent(missing -> addMissing(missing, status));
+        if (!ServiceEndpoints.isServed(services.publisher().standing(), ctx)) {
+            status.put("ready", false)
+                    .put("phase", "degraded")
+                    .put("text", status.path("text").asText() + " " + MAY_BE_OUTDATED);
+        }
+        return status;
+    }
+
+    private static void addMissing(MissingCoordinators missing, ObjectNode status) {
+        String text = status.path("text").asText();
+        if (missing.quorumLost()) {
+            // Without a quorum, the last known leader can no longer be the leader.
+            status.put("phase", "degraded").putNull("leader").put("text", missing.text() + " " + text);
+        } else {
+            status.put("text", text + " " + missing.text());
+        }
+    }
+
     /** Returns whether these coordinators manage groups. While the map is empty, the registered nodes decide. */
     public static boolean hasGroups(ClusterState state) {
         return state.map().shards().isEmpty()
@@ -199,14 +228,14 @@ public final class ApiJson {
     }
 
     /**
-     * Adds the cluster's warnings, if any, to the response to a request that changes a primary or the owner of slots.
-     * The warnings name problems that such a change would expose.
+     * Executes a request that changes a primary or the owner of slots, and adds the cluster's earlier warnings, if any, to
+     * the response. The warnings name problems that such a change would expose.
      */
-    static JsonNode withWarnings(JsonNode response, ClusterOverview before) {
-        if (!before.warnings().isEmpty() && response instanceof ObjectNode object) {
-            object.set("warnings", warnings(before));
-        }
-        return response;
+    static Future<JsonNode> withWarnings(CoordinatorOperations operations, Supplier<Future<ObjectNode>> request) {
+        return operations
+                .overview()
+                .compose(before -> request.get()
+                        .map(json -> before.warnings().isEmpty() ? json : json.set("warnings", warnings(before))));
     }
 
     /** Describes a history event in the format of {@code /v1/history}. */
@@ -224,31 +253,5 @@ public final class ApiJson {
         ObjectNode figures = json.putObject("figures");
         entry.stats().forEach(figures::put);
         return json;
-    }
-
-    static ObjectNode maintenanceDone(MaintenanceResult.Done done) {
-        return JSON.objectNode()
-                .put("shard", scope(done.shard()))
-                .put("node", done.node().map(NodeId::hex).orElse(null))
-                .put("leftMillis", done.leftMillis())
-                .put("text", done.text());
-    }
-
-    private static String scope(String shard) {
-        return shard.equals(Maintenance.CLUSTER) ? null : shard;
-    }
-
-    static ObjectNode promoted(PromotionResult.Promoted promoted) {
-        ObjectNode json = JSON.objectNode().put("version", promoted.version());
-        json.set("primary", FrameEncoder.node(promoted.primary(), SlotMap.empty()));
-        return json.put("tookMillis", promoted.tookMicros() / 1000.0)
-                .put("blockedMillis", promoted.blockedMicros() / 1000.0)
-                .put("loss", promoted.loss());
-    }
-
-    static ObjectNode planned(PromotionResult.Planned planned) {
-        ObjectNode json = JSON.objectNode().put("dryRun", true).put("version", planned.version());
-        json.set("primary", FrameEncoder.node(planned.primary(), SlotMap.empty()));
-        return json.put("loss", planned.loss());
     }
 }

@@ -7,7 +7,6 @@ import io.slotkeeper.coordinator.group.GroupView;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.coordinator.site.SiteOperations;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -32,27 +31,8 @@ public record ApiServices(
         MemberStates memberStates,
         SiteOperations sites,
         Optional<String> clusterName) {
-    public ApiServices {
-        Objects.requireNonNull(operations);
-        Objects.requireNonNull(publisher);
-        Objects.requireNonNull(registry);
-        Objects.requireNonNull(access);
-        Objects.requireNonNull(group);
-        Objects.requireNonNull(groupOperations);
-        Objects.requireNonNull(memberStates);
-        Objects.requireNonNull(clusterName);
-    }
-
-    /** Creates the services for a cluster without a display name. */
-    public ApiServices(
-            CoordinatorOperations operations,
-            SlotMapPublisher publisher,
-            PrometheusMeterRegistry registry,
-            Access access,
-            GroupView group,
-            GroupOperations groupOperations,
-            MemberStates memberStates,
-            SiteOperations sites) {
-        this(operations, publisher, registry, access, group, groupOperations, memberStates, sites, Optional.empty());
+    /** Returns the beginning of a coordinator's URL. */
+    String scheme() {
+        return access.isEncrypted() ? "https://" : "http://";
     }
 }

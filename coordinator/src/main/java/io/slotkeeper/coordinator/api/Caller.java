@@ -54,6 +54,18 @@ public record Caller(Grant grant, String origin) {
         });
     }
 
+    /** Like {@link #submit}, but a refusal also fails the future with {@link ApiException}. */
+    <A extends Result> Future<A> perform(CoordinatorOperations operations, Request<A> request) {
+        return submit(operations, request).map(ApiException::unlessRefused);
+    }
+
+    /** Throws {@link ApiException} unless the caller may change everything. */
+    void requireAdmin(String action) {
+        if (!mayChange(Optional.empty())) {
+            throw forbid(action);
+        }
+    }
+
     private static boolean hasChanged(RequestSummary summary, Result result, boolean historyGrew) {
         if (result instanceof Result.Refused refused && !MAY_HAVE_CHANGED.contains(refused.code())) {
             return false;

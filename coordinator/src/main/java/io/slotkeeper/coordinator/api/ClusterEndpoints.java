@@ -3,61 +3,45 @@ package io.slotkeeper.coordinator.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slotkeeper.coordinator.membership.MemberStates;
-import io.slotkeeper.coordinator.publish.SlotMapPublisher;
+import io.slotkeeper.coordinator.load.LastHour;
+import io.slotkeeper.coordinator.load.LastHour.Metric;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.NodeStatus;
+import io.slotkeeper.core.plan.FailureReport;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.HistoryEntry;
 import io.slotkeeper.core.request.RefusalCode;
+import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Serves the read-only endpoints for shards, nodes, history, trends and the cluster status. */
-final class ClusterEndpoints {
+/** Serves the read-only endpoints for shards, nodes, history, trends, placement and the cluster status. */
+record ClusterEndpoints(CoordinatorOperations operations, ApiServices services) {
     private static final long DEFAULT_HISTORY = 100;
 
-    private final CoordinatorOperations operations;
-    private final SlotMapPublisher publisher;
-    private final MembersJson members;
-    private final MemberStates memberStates;
-    private final SiteEndpoints sites;
-
-    ClusterEndpoints(ApiServices services) {
-        this.operations = services.operations();
-        this.publisher = services.publisher();
-        this.members = new MembersJson(services);
-        this.sites = new SiteEndpoints(operations, services.sites());
-        this.memberStates = services.memberStates();
-    }
-
-    List<RestOperation> endpoints() {
-        return List.of(
-                RestOperation.get("/v1/shards", this::shards),
-                RestOperation.get("/v1/shards/{id}", this::shard),
-                RestOperation.get("/v1/nodes", this::nodes),
-                RestOperation.get("/v1/nodes/{id}", this::node),
-                RestOperation.get("/v1/history", this::history),
-                RestOperation.get("/v1/trends", this::trends),
-                RestOperation.get("/v1/status", this::status));
-    }
-
-    private void shards(RoutingContext ctx) {
-        ApiException.requireServed(publisher.standing().servesMap());
-        Responses.json(ctx, operations.status(), overview -> {
+    Future<JsonNode> shards() {
+        ApiException.requireServed(services.publisher().standing().servesMap());
+        return operations.status().map(overview -> {
             ClusterState state = operations.state();
-            ObjectNode json = ApiJson.object().put("version", state.map().version());
-            return json.set("shards", ApiJson.shards(state, overview));
+            return ApiJson.object()
+                    .put("version", state.map().version())
+                    .set("shards", ApiJson.shards(state, overview));
         });
     }
 
-    private void shard(RoutingContext ctx) {
-        String id = ctx.pathParam("id");
-        ApiException.requireServed(publisher.standing().serves(id));
-        Responses.json(ctx, operations.status(), overview -> {
+    Future<JsonNode> shard(String id) {
+        ApiException.requireServed(services.publisher().standing().serves(id));
+        return operations.status().map(overview -> {
             SlotMap map = operations.state().map();
             return ApiJson.shard(requireShard(map, id), ApiJson.statusOf(id, overview), map);
         });
@@ -70,27 +54,24 @@ final class ClusterEndpoints {
                         "there is no " + (map.isStandalone() ? "group" : "shard") + " '" + id + "'; see /v1/shards"));
     }
 
-    private void nodes(RoutingContext ctx) {
-        Responses.json(
-                ctx,
-                operations.overview(),
-                overview -> ApiJson.object().set("nodes", ApiJson.nodes(overview.nodes(), operations, memberStates)));
+    Future<JsonNode> nodes() {
+        return operations
+                .overview()
+                .map(overview -> ApiJson.object().set("nodes", ApiJson.nodes(overview.nodes(), services)));
     }
 
-    private void node(RoutingContext ctx) {
-        String idOrName = ctx.pathParam("id");
-        Responses.json(ctx, operations.overview(), overview -> findNode(idOrName, overview));
-    }
-
-    private JsonNode findNode(String idOrName, ClusterOverview overview) {
-        return overview.nodes().stream()
-                .filter(status -> isNamed(status, idOrName))
-                .findFirst()
-                .map(status -> ApiJson.node(status, operations.state().map(), operations.load(), memberStates))
-                .orElseThrow(() -> new ApiException(
-                        RefusalCode.UNKNOWN_NODE,
-                        "there is no node or agent '" + idOrName + "'; give a 40-digit node ID or an agent name,"
-                                + " see /v1/nodes"));
+    Future<JsonNode> node(String idOrName) {
+        return operations
+                .overview()
+                .map(overview -> overview.nodes().stream()
+                        .filter(status -> isNamed(status, idOrName))
+                        .findFirst()
+                        .map(status -> ApiJson.node(
+                                status, operations.state().map(), operations.load(), services.memberStates()))
+                        .orElseThrow(() -> new ApiException(
+                                RefusalCode.UNKNOWN_NODE,
+                                "there is no node or agent '" + idOrName
+                                        + "'; give a 40-digit node ID or an agent name," + " see /v1/nodes")));
     }
 
     private static boolean isNamed(NodeStatus status, String idOrName) {
@@ -100,16 +81,16 @@ final class ClusterEndpoints {
                         .isPresent();
     }
 
-    private void history(RoutingContext ctx) {
-        long limit = QueryParameter.number(ctx, "limit", 1, ClusterState.HISTORY_LIMIT)
-                .orElse(DEFAULT_HISTORY);
-        long since = QueryParameter.number(ctx, "since", 0, Long.MAX_VALUE).orElse(0);
+    JsonNode history(RoutingContext ctx) {
+        long limit =
+                RequestUrl.number(ctx, "limit", 1, ClusterState.HISTORY_LIMIT).orElse(DEFAULT_HISTORY);
+        long since = RequestUrl.number(ctx, "since", 0, Long.MAX_VALUE).orElse(0);
         String shard = ctx.queryParams().get("group");
         if (shard != null) {
             requireShard(operations.state().map(), shard);
         }
         long fromMillis =
-                QueryParameter.number(ctx, "fromMillis", 0, Long.MAX_VALUE).orElse(0);
+                RequestUrl.number(ctx, "fromMillis", 0, Long.MAX_VALUE).orElse(0);
         List<HistoryEntry> events = operations.state().history().stream()
                 .filter(entry -> shard == null || entry.shard().equals(shard))
                 .toList();
@@ -119,27 +100,95 @@ final class ClusterEndpoints {
                 .filter(entry -> entry.path("sequence").asLong() > since)
                 .filter(entry -> entry.path("atMillis").asLong() >= fromMillis)
                 .toList();
-        ObjectNode json = ApiJson.object();
-        ArrayNode array = json.putArray("history");
         int skip = (int) Math.max(0, entries.size() - limit);
-        entries.stream().skip(skip).forEach(array::add);
-        Responses.json(ctx, json);
+        ObjectNode json = ApiJson.object();
+        json.putArray("history").addAll(entries.subList(skip, entries.size()));
+        return json;
     }
 
-    private void status(RoutingContext ctx) {
-        Optional<String> group = QueryParameter.group(ctx);
-        Responses.json(ctx, operations.status(), overview -> {
-            ObjectNode json =
-                    ApiJson.status(operations, group.map(overview::ofGroup).orElse(overview), memberStates);
+    Future<JsonNode> status(RoutingContext ctx) {
+        Optional<String> group = RequestUrl.group(ctx);
+        return operations.status().map(overview -> {
+            ClusterOverview selected = group.map(overview::ofGroup).orElse(overview);
+            ObjectNode json = ApiJson.summary(operations, selected);
+            json.set("nodes", ApiJson.nodes(selected.nodes(), services));
+            json.set("shards", ApiJson.shards(operations.state(), selected));
             group.ifPresent(name -> json.put("group", name)
                     .withArray("shards")
                     .removeIf(shard -> !shard.path("id").asText().equals(name)));
-            sites.addTo(json, overview);
-            return members.addTo(json, ctx);
+            new SiteEndpoints(operations, services.sites()).addTo(json, overview);
+            return ApiJson.addMembers(json, services, ctx);
         });
     }
 
-    private void trends(RoutingContext ctx) {
-        Responses.json(ctx, TrendJson.of(operations.load().hour(), System.currentTimeMillis()));
+    /** Returns the metrics of the last hour. */
+    JsonNode trends() {
+        LastHour hour = operations.load().hour();
+        long nowMillis = System.currentTimeMillis();
+        long step = LastHour.STEP_MILLIS;
+        ObjectNode json = ApiJson.object()
+                .put("fromMillis", (nowMillis / step - LastHour.STEPS + 1) * step)
+                .put("stepMillis", step);
+        ObjectNode metrics = json.putObject("figures");
+        for (Metric metric : Metric.values()) {
+            ArrayNode values = metrics.putArray(name(metric));
+            for (long value : hour.values(metric, nowMillis)) {
+                values.add(value == LastHour.UNKNOWN ? null : Long.valueOf(value));
+            }
+        }
+        return json;
+    }
+
+    /** Returns the JSON name of a metric: {@code LAG_BYTES} becomes {@code lagBytes}. */
+    private static String name(Metric metric) {
+        return Pattern.compile("-(.)")
+                .matcher(ApiJson.label(metric))
+                .replaceAll(match -> match.group(1).toUpperCase(Locale.ROOT));
+    }
+
+    /** Returns the replication streams of each shard's data, for {@code slotkeeper backup}. */
+    JsonNode dataSets() {
+        ClusterState state = operations.state();
+        ObjectNode json = ApiJson.object().put("clusterId", state.clusterId());
+        ObjectNode streams = json.putObject("streams");
+        state.dataSets().forEach((shard, dataSet) -> dataSet.streams().forEach(streams.putArray(shard)::add));
+        return json;
+    }
+
+    /** Reports how the loss of each zone or host would affect the shards. */
+    Future<JsonNode> placement() {
+        return operations.overview().map(overview -> {
+            SlotMap map = operations.state().map();
+            Set<NodeId> inSync = idsOf(overview, NodeStatus::isInSync);
+            Set<NodeId> standbys = idsOf(overview, status -> status.priority() == 0);
+            ObjectNode json = ApiJson.object().put("version", map.version());
+            ArrayNode losses = json.putArray("losses");
+            FailureReport.of(map, inSync, standbys).losses().forEach(loss -> losses.add(loss(loss)));
+            return json;
+        });
+    }
+
+    private static Set<NodeId> idsOf(ClusterOverview overview, Predicate<NodeStatus> wanted) {
+        return overview.nodes().stream()
+                .filter(wanted)
+                .flatMap(status -> status.node().stream())
+                .map(Node::id)
+                .collect(Collectors.toSet());
+    }
+
+    private static ObjectNode loss(FailureReport.Loss loss) {
+        ObjectNode json = ApiJson.object()
+                .put("domain", loss.domain().label())
+                .put("name", loss.name())
+                .put("survived", loss.isSurvived());
+        ArrayNode shards = json.putArray("shards");
+        for (FailureReport.Impact impact : loss.shards()) {
+            ObjectNode shard = shards.addObject()
+                    .put("shard", impact.shard())
+                    .put("effect", impact.effect().label());
+            impact.survivors().stream().map(Node::address).forEach(shard.putArray("left")::add);
+            impact.down().stream().map(Node::address).forEach(shard.putArray("down")::add);
+        }
+        return json;
     }
 }

@@ -1,6 +1,5 @@
 package io.slotkeeper.coordinator.api;
 
-import io.slotkeeper.coordinator.group.GroupView;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;
@@ -60,20 +59,16 @@ final class Dashboard {
             "troubleshooting.js");
 
     private final Map<String, Buffer> files = new TreeMap<>();
-    private final GroupView group;
-    private final String scheme;
-    private final DashboardState state;
+    private final ApiServices services;
 
     Dashboard(ApiServices services) {
-        group = services.group();
-        scheme = services.access().isEncrypted() ? "https://" : "http://";
-        state = new DashboardState(services);
+        this.services = services;
         for (String name : NAMES) {
-            files.put(name, Resources.read(FILES + name));
+            files.put(name, Responses.resource(FILES + name));
         }
-        files.put("preact.js", Resources.read(PREACT));
+        files.put("preact.js", Responses.resource(PREACT));
         if (Dashboard.class.getResource(FILES + TROUBLESHOOTING) != null) {
-            files.put(TROUBLESHOOTING, Resources.read(FILES + TROUBLESHOOTING));
+            files.put(TROUBLESHOOTING, Responses.resource(FILES + TROUBLESHOOTING));
         }
     }
 
@@ -90,11 +85,6 @@ final class Dashboard {
     void mount(Router router) {
         router.get("/").handler(this::page);
         router.get("/dashboard/:file").handler(ctx -> send(ctx, ctx.pathParam("file")));
-    }
-
-    /** Mounts the route for the dashboard's data. Like all cluster data, it must be mounted after the token check. */
-    void mountState(Router router) {
-        router.get("/dashboard/state").handler(state::handle);
     }
 
     /** Serves the page to browsers. Other clients fall through to the plain-text list of paths. */
@@ -135,14 +125,12 @@ final class Dashboard {
      * this group.
      */
     private String contentSecurityPolicy() {
-        String coordinatorOrigins = coordinatorOrigins();
+        // Any port is allowed, because a coordinator that is down has announced none.
+        String coordinatorOrigins = services.group().hosts().stream()
+                .map(host -> " " + services.scheme() + host + ":*")
+                .collect(Collectors.joining());
         return "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'" + coordinatorOrigins
                 + "; img-src data:; base-uri 'none'; form-action 'self'" + coordinatorOrigins
                 + "; frame-ancestors 'none'";
-    }
-
-    /** Allows any port, because a coordinator that is down has announced none. */
-    private String coordinatorOrigins() {
-        return group.hosts().stream().map(host -> " " + scheme + host + ":*").collect(Collectors.joining());
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.protocol.NodeLoad;
@@ -65,9 +64,8 @@ final class DashboardState {
     private static final List<String> SHARD_FIELDS =
             List.of("id", "refusal", "leaseMillis", "silenceMillis", "findings");
 
+    private final ApiServices services;
     private final CoordinatorOperations operations;
-    private final MembersJson members;
-    private final MemberStates memberStates;
     private long version = -1;
     private long entry = -1;
     private long cachedAtNanos;
@@ -78,15 +76,14 @@ final class DashboardState {
             ClusterOverview overview, String digest, RawValue shards, RawValue nodes, RawValue metrics) {}
 
     DashboardState(ApiServices services) {
-        operations = services.operations();
-        members = new MembersJson(services);
-        memberStates = services.memberStates();
+        this.services = services;
+        this.operations = services.operations();
     }
 
-    void handle(RoutingContext ctx) {
+    Future<JsonNode> read(RoutingContext ctx) {
         String known = ctx.queryParams().get("known");
-        Responses.json(ctx, snapshot(), snapshot -> {
-            ObjectNode json = members.addTo(ApiJson.summary(operations, snapshot.overview), ctx);
+        return snapshot().map(snapshot -> {
+            ObjectNode json = ApiJson.addMembers(ApiJson.summary(operations, snapshot.overview), services, ctx);
             json.put("lastEntry", lastEntry()).put("digest", snapshot.digest);
             if (!snapshot.digest.equals(known)) {
                 json.putRawValue("shards", snapshot.shards);
@@ -103,7 +100,7 @@ final class DashboardState {
      */
     private long lastEntry() {
         List<HistoryEntry> history = operations.state().history();
-        return history.isEmpty() ? 0 : history.get(history.size() - 1).sequence();
+        return history.isEmpty() ? 0 : history.getLast().sequence();
     }
 
     private Future<Snapshot> snapshot() {
@@ -122,7 +119,7 @@ final class DashboardState {
     }
 
     private Snapshot buildSnapshot(ClusterOverview overview) {
-        ArrayNode nodes = ApiJson.nodes(overview.nodes(), operations, memberStates);
+        ArrayNode nodes = ApiJson.nodes(overview.nodes(), services);
         nodes.forEach(node -> ((ObjectNode) node).retain(NODE_FIELDS));
         ArrayNode shards = ApiJson.shards(operations.state(), overview);
         shards.forEach(shard -> ((ObjectNode) shard).retain(SHARD_FIELDS));

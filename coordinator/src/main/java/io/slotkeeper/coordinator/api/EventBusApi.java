@@ -2,10 +2,11 @@ package io.slotkeeper.coordinator.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.raftlog.ElectionKind;
-import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.ManagementAction;
-import io.slotkeeper.core.request.ManagementRequest;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -15,6 +16,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,10 +58,15 @@ public final class EventBusApi {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventBusApi.class);
 
+    private static final long PROGRESS_INTERVAL_MILLIS = 1000;
+
     private final Vertx vertx;
+    /** All progress is published from this context, so that no message about an operation can follow the final one. */
+    private final Context context;
+
+    private final boolean busShared;
     private final CoordinatorOperations operations;
     private final SlotMapPublisher publisher;
-    private final OperationPublisher progress;
     private final List<MessageConsumer<?>> consumers = new ArrayList<>();
 
     /**
@@ -72,7 +79,8 @@ public final class EventBusApi {
         this.vertx = vertx;
         this.operations = operations;
         this.publisher = publisher;
-        this.progress = new OperationPublisher(vertx, busShared, operations);
+        this.context = vertx.getOrCreateContext();
+        this.busShared = busShared;
     }
 
     /** Returns whether a request changes the cluster, judged by its {@code address} and {@code body}. */
@@ -86,17 +94,20 @@ public final class EventBusApi {
 
     /** Registers the consumers. The future completes when every member of the cluster can reach them. */
     public Future<Void> start() {
-        answer(FAILOVER, (caller, body) -> promote(caller, ElectionKind.FAILOVER, body));
-        answer(SWITCHOVER, this::switchOver);
-        answer(PAUSE, (caller, body) -> maintain(caller, MaintenanceBody.pause(body)));
-        answer(RESUME, (caller, body) -> maintain(caller, MaintenanceBody.resume(body)));
-        answer(DRAIN, (caller, body) -> maintain(caller, MaintenanceBody.drain(body)));
-        answer(OPERATIONS, this::operate);
-        answer(OBSERVE, (caller, body) -> manage(caller, ManagementAction.OBSERVE, body));
-        answer(ADOPT, (caller, body) -> manage(caller, ManagementAction.ADOPT, body));
-        answer(RELEASE, (caller, body) -> manage(caller, ManagementAction.RELEASE, body));
+        PromotionEndpoints promotions = new PromotionEndpoints(operations);
+        MaintenanceEndpoints maintenance = new MaintenanceEndpoints(operations);
+        answer(FAILOVER, (caller, body) -> promotions.onBus(caller, ElectionKind.FAILOVER, body));
+        answer(SWITCHOVER, (caller, body) -> promotions.onBus(caller, ElectionKind.SWITCHOVER, body));
+        answer(PAUSE, maintenance::pause);
+        answer(RESUME, maintenance::resume);
+        answer(DRAIN, maintenance::drainOnBus);
+        answer(OPERATIONS, new OperationEndpoints(operations)::onBus);
+        answer(OBSERVE, (caller, body) -> maintenance.manage(caller, ManagementAction.OBSERVE, body));
+        answer(ADOPT, (caller, body) -> maintenance.manage(caller, ManagementAction.ADOPT, body));
+        answer(RELEASE, (caller, body) -> maintenance.manage(caller, ManagementAction.RELEASE, body));
         consume(SLOTS_GET, this::sendSnapshot);
-        progress.start();
+        operations.onOperationEnded(ended -> context.runOnContext(v -> publish(ended, Optional.empty())));
+        vertx.setPeriodic(PROGRESS_INTERVAL_MILLIS, tick -> context.runOnContext(v -> publishProgress()));
         return Future.all(consumers.stream().map(MessageConsumer::completion).toList())
                 .mapEmpty();
     }
@@ -105,7 +116,7 @@ public final class EventBusApi {
     private void sendSnapshot(Message<Object> message) {
         Object current = message.body() instanceof JsonObject json ? json.getValue("current") : null;
         if (current != null && !(current instanceof Boolean)) {
-            fail(message, new ApiException(ProblemCode.INVALID_REQUEST, "field current is neither true nor false"));
+            fail(message, ApiException.invalid("field current is neither true nor false"));
             return;
         }
         SlotEndpoints.snapshot(publisher, Boolean.TRUE.equals(current))
@@ -118,7 +129,7 @@ public final class EventBusApi {
     }
 
     /** Registers a request handler. Any failure while parsing, executing or encoding becomes a reply failure. */
-    private void answer(String address, BiFunction<Caller, byte[], Future<JsonNode>> answer) {
+    private void answer(String address, BiFunction<Caller, byte[], Future<? extends JsonNode>> answer) {
         consume(
                 address,
                 message -> Future.succeededFuture()
@@ -128,40 +139,11 @@ public final class EventBusApi {
                         .onFailure(e -> fail(message, e)));
     }
 
-    private Future<JsonNode> switchOver(Caller caller, byte[] body) {
-        return PromotionBody.isForAllShards(body)
-                ? ZoneSwitchover.run(operations, caller, body)
-                : promote(caller, ElectionKind.SWITCHOVER, body);
-    }
-
-    private Future<JsonNode> promote(Caller caller, ElectionKind kind, byte[] body) {
-        return caller.submit(operations, PromotionBody.ofBus(kind, body)).map(PromotionEndpoints::reply);
-    }
-
-    private Future<JsonNode> maintain(Caller caller, MaintenanceRequest request) {
-        return caller.submit(operations, request).map(MaintenanceEndpoints::reply);
-    }
-
-    private Future<JsonNode> manage(Caller caller, ManagementAction action, byte[] body) {
-        ManagementRequest request = ManagementEndpoints.read(action, body);
-        return caller.submit(operations, request).map(result -> ManagementEndpoints.reply(request, result));
-    }
-
-    private Future<JsonNode> operate(Caller caller, byte[] body) {
-        return OperationBody.ofBus(body)
-                .map(request -> caller.submit(operations, request)
-                        .map(result -> OperationJson.reply(operations.state().operations(), result)))
-                .orElseGet(() -> operations
-                        .liveProgress()
-                        .map(live -> OperationJson.list(operations.state().operations(), live)));
-    }
-
     private static byte[] bytes(Object body) {
         if (body instanceof JsonObject json) {
             return json.encode().getBytes(StandardCharsets.UTF_8);
         }
-        throw new ApiException(
-                ProblemCode.INVALID_REQUEST, "the body is not a JSON object; send e.g. {\"shard\":\"s1\"}");
+        throw ApiException.invalid("the body is not a JSON object; send e.g. {\"shard\":\"s1\"}");
     }
 
     private static void fail(Message<Object> message, Throwable cause) {
@@ -174,5 +156,29 @@ public final class EventBusApi {
                 ProblemCode.INTERNAL_ERROR.httpStatus(),
                 ProblemCode.INTERNAL_ERROR
                         + ": the coordinator failed to process the request; see its log for details");
+    }
+
+    /** Publishes only if this coordinator is the leader or has its own event bus. */
+    private void publishProgress() {
+        if (currentOperation().isEmpty() || (busShared && !operations.leader().equals(Optional.of(operations.id())))) {
+            return;
+        }
+        // The operation may end while its progress is being fetched.
+        operations
+                .liveProgress()
+                .onSuccess(live -> currentOperation().ifPresent(operation -> publish(operation, live)))
+                .onFailure(e -> LOG.debug("Cannot fetch the progress of the running operation", e));
+    }
+
+    private Optional<Operation> currentOperation() {
+        return operations.state().operations().current();
+    }
+
+    private void publish(Operation operation, Optional<LiveProgress> live) {
+        vertx.eventBus()
+                .publish(
+                        OPERATION_PROGRESS,
+                        new JsonObject(Responses.bytes(
+                                OperationJson.operation(operations.state().operations(), operation, live))));
     }
 }

@@ -1,10 +1,17 @@
 package io.slotkeeper.coordinator.api;
 
+import io.slotkeeper.coordinator.publish.SubscriberGroup;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 
 /** The running HTTP interface, which serves REST and the WebSocket stream. Methods may be called from any thread. */
 public final class HttpApi {
@@ -29,13 +36,13 @@ public final class HttpApi {
         var deployment = new DeploymentOptions().setInstances(options.eventLoops());
         return vertx.deployVerticle(() -> new HttpServerVerticle(services, options, port::set), deployment)
                 .map(id -> new HttpApi(vertx, id, port.get()))
-                .recover(e -> cannotListen(options.host(), options.port(), e));
+                .recover(e -> cannotListen(options.host(), options.port(), "--http-port", e));
     }
 
-    static <T> Future<T> cannotListen(String host, int port, Throwable cause) {
+    static <T> Future<T> cannotListen(String host, int port, String flag, Throwable cause) {
         return Future.failedFuture(new IOException(
                 "cannot listen on " + host + ":" + port + " (" + cause.getMessage()
-                        + "); free that port, or choose another with --http-port",
+                        + "); free that port, or choose another with " + flag,
                 cause));
     }
 
@@ -50,5 +57,70 @@ public final class HttpApi {
      */
     public Future<Void> close() {
         return vertx.deploymentIDs().contains(deployment) ? vertx.undeploy(deployment) : Future.succeededFuture();
+    }
+
+    /** Runs the HTTP interface on one event loop. */
+    private static final class HttpServerVerticle extends VerticleBase {
+        /**
+         * The number of bytes that the kernel may buffer for a client that does not read. Without a limit, the buffer would
+         * grow to megabytes per slow reader and bypass the publisher's own limit.
+         */
+        private static final int SEND_BUFFER_BYTES = 32 * 1024;
+
+        private static final int IDLE_SECONDS = 90;
+
+        /**
+         * The time that in-flight requests get to complete at shutdown. One of them may have caused the shutdown: the
+         * request to remove this coordinator from its group.
+         */
+        private static final int GRACE_SECONDS = 3;
+
+        private final ApiServices services;
+        private final HttpApiOptions options;
+        private final IntConsumer listening;
+        private HttpServer server;
+        private SubscriberGroup group;
+
+        HttpServerVerticle(ApiServices services, HttpApiOptions options, IntConsumer listening) {
+            this.services = services;
+            this.options = options;
+            this.listening = listening;
+        }
+
+        @Override
+        public Future<?> start() {
+            group = services.publisher().openGroup(context);
+            server = vertx.createHttpServer(serverOptions());
+            return server.requestHandler(
+                            HttpRoutes.router(vertx, services, options.host(), HttpRoutes.endpoints(services, group)))
+                    .listen(address())
+                    .onSuccess(s -> listening.accept(s.actualPort()))
+                    .onFailure(e -> services.publisher().closeGroup(group));
+        }
+
+        /** With port 0, each instance of this verticle would get its own. */
+        private SocketAddress address() {
+            return options.port() == 0
+                    ? SocketAddress.sharedRandomPort(1, options.host())
+                    : SocketAddress.inetSocketAddress(options.port(), options.host());
+        }
+
+        private HttpServerOptions serverOptions() {
+            HttpServerOptions http = new HttpServerOptions()
+                    .setHttp2ClearTextEnabled(false)
+                    .setPerMessageWebSocketCompressionSupported(false)
+                    .setPerFrameWebSocketCompressionSupported(false)
+                    .addWebSocketSubProtocol(SlotEndpoints.SUBPROTOCOL);
+            services.access().secure(http);
+            http.setIdleTimeout(IDLE_SECONDS).setIdleTimeoutUnit(TimeUnit.SECONDS);
+            http.setSendBufferSize(SEND_BUFFER_BYTES).setTcpNoDelay(true);
+            return http;
+        }
+
+        @Override
+        public Future<?> stop() {
+            services.publisher().closeGroup(group);
+            return server.shutdown(GRACE_SECONDS, TimeUnit.SECONDS);
+        }
     }
 }

@@ -1,9 +1,20 @@
 package io.slotkeeper.coordinator.api;
 
+import static io.vertx.core.http.HttpMethod.DELETE;
+import static io.vertx.core.http.HttpMethod.GET;
+import static io.vertx.core.http.HttpMethod.POST;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.coordinator.publish.SubscriberGroup;
 import io.slotkeeper.core.overview.MapStanding;
+import io.slotkeeper.core.protocol.LostWritesAction;
+import io.slotkeeper.core.request.ManagementAction;
+import io.slotkeeper.core.request.OperationRequest.Action;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -14,11 +25,13 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Collects all endpoints and builds the router for them. */
+/** The table of all REST endpoints, and the router that serves them. */
 final class HttpRoutes {
     /** The maximum size of a request body. */
     static final int MAX_BODY_BYTES = 64 * 1024;
@@ -28,33 +41,120 @@ final class HttpRoutes {
 
     private HttpRoutes() {}
 
+    /**
+     * One operation of the REST API. A test checks that the OpenAPI document lists exactly these operations.
+     *
+     * @param path the path, with parameters written as {@code {name}}
+     * @param handler handles the request on an event loop
+     */
+    record RestOperation(HttpMethod method, String path, Handler<RoutingContext> handler) {
+        /** Returns the path in the syntax of the Vert.x router, with parameters written as {@code :name}. */
+        String routerPath() {
+            return path.replaceAll("\\{(\\w+)}", ":$1");
+        }
+    }
+
+    /** Executes a request about the shard or node that the path names. */
+    private interface TargetedRequest {
+        Future<JsonNode> execute(Caller caller, String id, byte[] body);
+    }
+
     static List<RestOperation> endpoints(ApiServices services, SubscriberGroup group) {
-        CoordinatorOperations operations = services.operations();
-        return Stream.of(
-                        // Must precede /v1/slots/{slot}, which would also match /v1/slots/stream.
-                        new StreamEndpoint(group, services.publisher()).endpoints(),
-                        new SlotEndpoints(operations, services.publisher()).endpoints(),
-                        new ClusterEndpoints(services).endpoints(),
-                        new CoordinatorEndpoints(services).endpoints(),
-                        new SiteEndpoints(operations, services.sites()).endpoints(),
-                        new PromotionEndpoints(operations).endpoints(),
-                        new OperationEndpoints(operations).endpoints(),
-                        new ManagementEndpoints(operations).endpoints(),
-                        new PlacementEndpoints(operations).endpoints(),
-                        new MaintenanceEndpoints(operations).endpoints(),
-                        new BackupEndpoints(operations).endpoints(),
-                        new LostWritesEndpoints(operations).endpoints(),
-                        new DeclarationEndpoints(operations).endpoints(),
-                        new DrillEndpoints(operations).endpoints(),
-                        new ServiceEndpoints(operations, services.publisher(), services.registry()).endpoints())
-                .flatMap(List::stream)
-                .toList();
+        CoordinatorOperations control = services.operations();
+        var slots = new SlotEndpoints(control, services.publisher());
+        var cluster = new ClusterEndpoints(control, services);
+        var coordinators = new CoordinatorEndpoints(control, services.groupOperations(), services.group());
+        var sites = new SiteEndpoints(control, services.sites());
+        var promotions = new PromotionEndpoints(control);
+        var operations = new OperationEndpoints(control);
+        var maintenance = new MaintenanceEndpoints(control);
+        var lostWrites = new LostWritesEndpoints(control);
+        var declared = new DeclarationEndpoints(control);
+        var service = new ServiceEndpoints(control, services.publisher(), services.registry());
+        Buffer openApi = Responses.resource("/openapi.yaml");
+        return List.of(
+                // Must precede /v1/slots/{slot}, which would also match /v1/slots/stream.
+                new RestOperation(GET, "/v1/slots/stream", ctx -> slots.stream(ctx, group)),
+                new RestOperation(GET, "/v1/slots", slots::slots),
+                immediate("/v1/slots/{slot}", slots::slot),
+                json(GET, "/v1/slots/{slot}/content", slots::content),
+                immediate("/v1/keys/{key}", slots::key),
+                json(GET, "/v1/shards", _ -> cluster.shards()),
+                json(GET, "/v1/shards/{id}", ctx -> cluster.shard(ctx.pathParam("id"))),
+                json(GET, "/v1/nodes", _ -> cluster.nodes()),
+                json(GET, "/v1/nodes/{id}", ctx -> cluster.node(ctx.pathParam("id"))),
+                immediate("/v1/history", cluster::history),
+                immediate("/v1/trends", _ -> cluster.trends()),
+                json(GET, "/v1/status", cluster::status),
+                json(GET, "/v1/placement", _ -> cluster.placement()),
+                immediate("/v1/data-sets", _ -> cluster.dataSets()),
+                json(GET, "/v1/coordinators", _ -> coordinators.list()),
+                post("/v1/coordinators", coordinators::add),
+                json(
+                        DELETE,
+                        "/v1/coordinators/{id}",
+                        ctx -> coordinators.remove(HttpAccess.caller(ctx), ctx.pathParam("id"))),
+                json(GET, "/v1/site", sites::show),
+                json(POST, "/v1/site", sites::perform),
+                postTo("/v1/shards/{id}/failover", promotions::failOver),
+                postTo("/v1/shards/{id}/switchover", promotions::switchOver),
+                post("/v1/switchover", promotions::switchAllOver),
+                json(GET, "/v1/operations", _ -> operations.list()),
+                post("/v1/operations", operations::start),
+                json(GET, "/v1/operations/{id}", operations::show),
+                json(DELETE, "/v1/operations/{id}", ctx -> operations.control(ctx, Action.ABORT)),
+                json(POST, "/v1/operations/{id}/pause", ctx -> operations.control(ctx, Action.PAUSE)),
+                json(POST, "/v1/operations/{id}/resume", ctx -> operations.control(ctx, Action.RESUME)),
+                json(POST, "/v1/operations/{id}/throttle", ctx -> operations.control(ctx, Action.THROTTLE)),
+                post("/v1/observe", (caller, body) -> maintenance.manage(caller, ManagementAction.OBSERVE, body)),
+                post("/v1/adopt", (caller, body) -> maintenance.manage(caller, ManagementAction.ADOPT, body)),
+                post("/v1/release", (caller, body) -> maintenance.manage(caller, ManagementAction.RELEASE, body)),
+                post("/v1/pause", maintenance::pause),
+                post("/v1/resume", maintenance::resume),
+                postTo("/v1/shards/{id}/reassign", maintenance::reassign),
+                postTo("/v1/nodes/{id}/drain", maintenance::drain),
+                post("/v1/backups", maintenance::reportBackup),
+                post("/v1/drills", maintenance::drill),
+                json(GET, "/v1/lost-writes", lostWrites::list),
+                json(GET, "/v1/lost-writes/{id}/data", lostWrites::read),
+                json(POST, "/v1/lost-writes/{id}/review", ctx -> lostWrites.access(ctx, LostWritesAction.REVIEW, 0)),
+                json(DELETE, "/v1/lost-writes/{id}", ctx -> lostWrites.access(ctx, LostWritesAction.DISCARD, 0)),
+                immediate("/v1/declared", declared::show),
+                post("/v1/declared", (caller, body) -> declared.declare(caller, body, false)),
+                post("/v1/declared/check", (caller, body) -> declared.declare(caller, body, true)),
+                immediate("/v1/backup", service::backup),
+                new RestOperation(GET, "/", ServiceEndpoints::index),
+                new RestOperation(GET, "/openapi.yaml", ctx -> Responses.send(ctx, 200, "application/yaml", openApi)),
+                new RestOperation(GET, "/health/live", service::liveOrServing),
+                json(GET, "/health/ready", service::ready),
+                new RestOperation(GET, "/metrics", service::metrics));
+    }
+
+    private static RestOperation json(
+            HttpMethod method, String path, Function<RoutingContext, Future<? extends JsonNode>> answer) {
+        return new RestOperation(method, path, ctx -> Responses.json(ctx, answer.apply(ctx)));
+    }
+
+    private static RestOperation immediate(String path, Function<RoutingContext, JsonNode> answer) {
+        return new RestOperation(GET, path, ctx -> Responses.json(ctx, answer.apply(ctx)));
+    }
+
+    private static RestOperation post(String path, BiFunction<Caller, byte[], Future<JsonNode>> request) {
+        return json(POST, path, ctx -> request.apply(HttpAccess.caller(ctx), JsonBody.bytesOf(ctx)));
+    }
+
+    private static RestOperation postTo(String path, TargetedRequest request) {
+        return json(
+                POST, path, ctx -> request.execute(HttpAccess.caller(ctx), ctx.pathParam("id"), JsonBody.bytesOf(ctx)));
     }
 
     static Router router(Vertx vertx, ApiServices services, String host, List<RestOperation> endpoints) {
         Router router = Router.router(vertx);
         Dashboard dashboard = new Dashboard(services);
-        router.route().handler(Responses::addSecurityHeaders).handler(HttpRoutes::checkEscapes);
+        router.route().handler(Responses::addSecurityHeaders).handler(ctx -> {
+            RequestUrl.decode(ctx.request().path());
+            ctx.next();
+        });
         if (!services.access().hasTokens()) {
             router.route().handler(ctx -> refuseOtherNames(ctx, host));
         }
@@ -63,10 +163,11 @@ final class HttpRoutes {
         dashboard.mount(router);
         router.route().handler(new HttpAccess(services.access())::check);
         router.route().handler(ctx -> markIfLeaderless(ctx, services.publisher()));
-        dashboard.mountState(router);
+        DashboardState state = new DashboardState(services);
+        router.get("/dashboard/state").handler(ctx -> Responses.json(ctx, state.read(ctx)));
         for (RestOperation endpoint : endpoints) {
             var route = router.route(endpoint.method(), endpoint.routerPath());
-            if (endpoint.method().equals(HttpMethod.POST)) {
+            if (endpoint.method().equals(POST)) {
                 route.handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
             }
             route.handler(endpoint.handler());
@@ -118,11 +219,6 @@ final class HttpRoutes {
         if (!publisher.hasLeaderContact() || !publisher.standing().equals(MapStanding.SERVED)) {
             ctx.response().putHeader("Slotkeeper-Leader", "none");
         }
-        ctx.next();
-    }
-
-    private static void checkEscapes(RoutingContext ctx) {
-        PercentEncoding.decode(ctx.request().path());
         ctx.next();
     }
 

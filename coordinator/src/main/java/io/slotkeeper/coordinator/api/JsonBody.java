@@ -2,25 +2,28 @@ package io.slotkeeper.coordinator.api;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.slotkeeper.coordinator.json.JsonText;
+import io.slotkeeper.core.protocol.GroupReport;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
-import java.util.Iterator;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
-/** Parses the JSON object in a request body. Invalid input causes an {@link ApiException}. Stateless. */
-final class JsonBody {
-    private JsonBody() {}
-
+/** The JSON object in a request body. Invalid input causes an {@link ApiException}. */
+record JsonBody(JsonNode json) {
     /** Returns the body of a REST request, which may be empty. Checks the content type of a non-empty body. */
     static byte[] bytesOf(RoutingContext ctx) {
-        Buffer body = ctx.body().buffer();
+        Buffer body = ctx.body() == null ? null : ctx.body().buffer();
         byte[] bytes = body == null ? new byte[0] : body.getBytes();
         if (bytes.length > 0) {
             checkContentType(ctx.request().getHeader(HttpHeaders.CONTENT_TYPE));
@@ -39,15 +42,25 @@ final class JsonBody {
     }
 
     /** Parses an object that may contain only the given fields. An empty body counts as an empty object. */
-    static JsonNode read(byte[] body, Set<String> fields) {
+    static JsonBody read(byte[] body, String... fields) {
         if (body.length > HttpRoutes.MAX_BODY_BYTES) {
             throw new ApiException(
                     ProblemCode.BODY_TOO_LARGE,
                     "the body has " + body.length + " bytes; send at most " + HttpRoutes.MAX_BODY_BYTES);
         }
-        JsonNode json = body.length == 0 ? JsonNodeFactory.instance.objectNode() : parse(body);
-        check(json, fields);
-        return json;
+        JsonNode json = body.length == 0 ? ApiJson.object() : parse(body);
+        if (!json.isObject()) {
+            throw ApiException.invalid("the body is not a JSON object; send e.g. {\"timeoutMillis\":2000}");
+        }
+        Set<String> known = new TreeSet<>(List.of(fields));
+        json.fieldNames().forEachRemaining(name -> {
+            if (!known.contains(name)) {
+                throw new ApiException(
+                        ProblemCode.UNKNOWN_FIELD,
+                        "field '" + abbreviated(name) + "' is not known; the fields are " + String.join(", ", known));
+            }
+        });
+        return new JsonBody(json);
     }
 
     private static JsonNode parse(byte[] body) {
@@ -66,65 +79,83 @@ final class JsonBody {
         }
     }
 
-    private static void check(JsonNode json, Set<String> fields) {
-        if (!json.isObject()) {
-            throw new ApiException(
-                    ProblemCode.INVALID_REQUEST, "the body is not a JSON object; send e.g. {\"timeoutMillis\":2000}");
-        }
-        for (Iterator<String> names = json.fieldNames(); names.hasNext(); ) {
-            String name = names.next();
-            if (!fields.contains(name)) {
-                throw new ApiException(
-                        ProblemCode.UNKNOWN_FIELD,
-                        "field '" + abbreviated(name) + "' is not known; the fields are "
-                                + String.join(", ", fields.stream().sorted().toList()));
-            }
+    /** Builds a request whose constructor checks the ranges of its fields. */
+    static <T> T checked(Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid(e.getMessage());
         }
     }
 
-    static Optional<String> text(JsonNode json, String field) {
-        JsonNode value = json.path(field);
-        if (value.isMissingNode() || value.isNull()) {
-            return Optional.empty();
+    Optional<String> text(String field) {
+        return value(
+                        field,
+                        value -> value.isTextual() && !value.textValue().isEmpty(),
+                        "must be a non-empty string; write it in quotes")
+                .map(JsonNode::textValue);
+    }
+
+    /** Returns a field that must be present. {@code advice} tells what to send, for the error message. */
+    String required(String field, String advice) {
+        return text(field).orElseThrow(() -> ApiException.missing(field, advice));
+    }
+
+    /** Returns the value whose label the field holds, if it is present. */
+    <T> Optional<T> choice(String field, T[] values, Function<T, String> label) {
+        return text(field).map(given -> choose(field, given, values, label));
+    }
+
+    static <T> T choose(String field, String given, T[] values, Function<T, String> label) {
+        return Arrays.stream(values)
+                .filter(value -> label.apply(value).equals(given))
+                .findFirst()
+                .orElseThrow(() -> ApiException.invalid("field " + field + " is '" + given + "'; it must be one of "
+                        + Arrays.stream(values).map(label).collect(Collectors.joining(", "))));
+    }
+
+    /** Returns the field {@code group}, if present. */
+    Optional<String> group() {
+        Optional<String> group = text("group");
+        if (!group.stream().allMatch(GroupReport.NAME.asMatchPredicate())) {
+            throw ApiException.invalid(
+                    "field group is not a group name; a name has 1 to 64 letters, digits, dots, dashes and"
+                            + " underscores, and starts with a letter or digit");
         }
-        if (!value.isTextual() || value.textValue().isEmpty()) {
-            throw new ApiException(
-                    ProblemCode.INVALID_REQUEST, "field " + field + " must be a non-empty string; write it in quotes");
-        }
-        return Optional.of(value.textValue());
+        return group;
     }
 
     /** Returns a field in milliseconds, or the default. The caller must check the range. */
-    static long millis(JsonNode json, String field, long defaultMillis, String range) {
-        return number(json, field, range + " milliseconds").orElse(defaultMillis);
+    long millis(String field, long defaultMillis, String range) {
+        return number(field, range + " milliseconds").orElse(defaultMillis);
     }
 
     /** Returns an integer field, if present. {@code rule} describes the valid values for the error message. */
-    static OptionalLong number(JsonNode json, String field, String rule) {
-        JsonNode value = json.path(field);
-        if (value.isMissingNode() || value.isNull()) {
-            return OptionalLong.empty();
-        }
-        if (!value.isIntegralNumber() || !value.canConvertToLong()) {
-            throw new ApiException(
-                    ProblemCode.INVALID_REQUEST, "field " + field + " is not a whole number; it must be " + rule);
-        }
-        return OptionalLong.of(value.longValue());
+    Optional<Long> number(String field, String rule) {
+        return value(
+                        field,
+                        value -> value.isIntegralNumber() && value.canConvertToLong(),
+                        "is not a whole number; it must be " + rule)
+                .map(JsonNode::longValue);
     }
 
     /** Returns a boolean field, or false if the field is missing. */
-    static boolean flag(JsonNode json, String field) {
-        JsonNode value = json.path(field);
-        if (value.isMissingNode() || value.isNull()) {
-            return false;
-        }
-        if (!value.isBoolean()) {
-            throw new ApiException(ProblemCode.INVALID_REQUEST, "field " + field + " is neither true nor false");
-        }
-        return value.booleanValue();
+    boolean flag(String field) {
+        return value(field, JsonNode::isBoolean, "is neither true nor false")
+                .map(JsonNode::booleanValue)
+                .orElse(false);
     }
 
-    private static String abbreviated(String name) {
-        return name.length() <= 40 ? name : name.substring(0, 40) + "…";
+    /** Returns a field unless it is missing or null. {@code problem} describes a value that is not valid. */
+    Optional<JsonNode> value(String field, Predicate<JsonNode> valid, String problem) {
+        if (json.hasNonNull(field) && !valid.test(json.get(field))) {
+            throw ApiException.invalid("field " + field + " " + problem);
+        }
+        return Optional.ofNullable(json.get(field)).filter(value -> !value.isNull());
+    }
+
+    /** Shortens a caller's input for an error message. */
+    static String abbreviated(String input) {
+        return input.length() <= 40 ? input : input.substring(0, 40) + "…";
     }
 }

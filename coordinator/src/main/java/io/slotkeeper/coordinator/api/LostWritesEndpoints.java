@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.bus.access.Role;
@@ -7,25 +8,15 @@ import io.slotkeeper.core.protocol.LostWrites;
 import io.slotkeeper.core.protocol.LostWritesAction;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
-import io.slotkeeper.core.request.Result;
+import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
-import java.util.List;
 
 /** Serves {@code /v1/lost-writes}. The files stay with the agents, and hold user data, so reading one needs the admin token. */
 record LostWritesEndpoints(CoordinatorOperations operations) {
 
-    List<RestOperation> endpoints() {
-        return List.of(
-                RestOperation.get("/v1/lost-writes", this::list),
-                RestOperation.get("/v1/lost-writes/{id}/data", this::read),
-                RestOperation.post(
-                        "/v1/lost-writes/{id}/review", ctx -> access(ctx, LostWritesAction.REVIEW, 0, "text")),
-                RestOperation.delete("/v1/lost-writes/{id}", ctx -> access(ctx, LostWritesAction.DISCARD, 0, "text")));
-    }
-
-    private void list(RoutingContext ctx) {
+    Future<JsonNode> list(RoutingContext ctx) {
         String shard = ctx.queryParam("shard").stream().findFirst().orElse("");
-        Responses.json(ctx, operations.submit(new MaintenanceRequest.ListLostWrites(shard)), result -> {
+        return operations.submit(new MaintenanceRequest.ListLostWrites(shard)).map(result -> {
             ObjectNode json = ApiJson.object();
             ArrayNode records = json.putArray("records");
             text(result)
@@ -53,33 +44,25 @@ record LostWritesEndpoints(CoordinatorOperations operations) {
         saved.gaps().forEach(json.putArray("gaps")::add);
     }
 
-    private void read(RoutingContext ctx) {
+    Future<JsonNode> read(RoutingContext ctx) {
         if (HttpAccess.caller(ctx).grant().role() != Role.ADMIN) {
             throw new ApiException(
                     ProblemCode.ADMIN_TOKEN_REQUIRED,
                     "lost writes are user data; reading them requires a token that is marked `admin`");
         }
-        access(
+        return access(
                 ctx,
                 LostWritesAction.READ,
-                QueryParameter.number(ctx, "offset", 0, Long.MAX_VALUE).orElse(0),
-                "data");
+                RequestUrl.number(ctx, "offset", 0, Long.MAX_VALUE).orElse(0));
     }
 
-    private void access(RoutingContext ctx, LostWritesAction action, long offset, String field) {
-        Responses.json(
-                ctx,
-                HttpAccess.caller(ctx)
-                        .submit(
-                                operations,
-                                new MaintenanceRequest.AccessLostWrites(ctx.pathParam("id"), action, offset)),
-                result -> ApiJson.object().put(field, text(result)));
+    Future<JsonNode> access(RoutingContext ctx, LostWritesAction action, long offset) {
+        return HttpAccess.caller(ctx)
+                .submit(operations, new MaintenanceRequest.AccessLostWrites(ctx.pathParam("id"), action, offset))
+                .map(result -> ApiJson.object().put(action == LostWritesAction.READ ? "data" : "text", text(result)));
     }
 
     private static String text(MaintenanceResult result) {
-        if (result instanceof MaintenanceResult.Done done) {
-            return done.text();
-        }
-        throw new ApiException((Result.Refused) result);
+        return ((MaintenanceResult.Done) ApiException.unlessRefused(result)).text();
     }
 }

@@ -1,6 +1,5 @@
 package io.slotkeeper.coordinator.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.coordinator.publish.FrameEncoder;
@@ -15,10 +14,12 @@ import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.overview.LiveProgress;
+import io.slotkeeper.core.plan.MemoryBalance;
+import io.slotkeeper.core.protocol.MeasuringMethod;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.ScanStats;
+import io.slotkeeper.core.request.MemoryReport;
 import io.slotkeeper.core.request.OperationResult;
-import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.SlotSet;
 import java.time.Instant;
 import java.util.List;
@@ -44,7 +45,8 @@ final class OperationJson {
      * @param live the progress of the running operation, if there is one
      */
     static ObjectNode operation(Operations all, Operation operation, Optional<LiveProgress> live) {
-        Optional<LiveProgress> ownProgress = live.filter(l -> l.operation() == operation.id());
+        LiveProgress progress =
+                live.filter(l -> l.operation() == operation.id()).orElse(null);
         MoveJournal journal = operation.journal();
         ObjectNode json = ApiJson.object()
                 .put("id", operation.id())
@@ -60,7 +62,7 @@ final class OperationJson {
                                         ? all.of(operation.plan().shard())
                                         : all)
                                 .waitReason(operation)
-                        : ownProgress.map(LiveProgress::waitingFor).orElse(""));
+                        : progress == null ? "" : progress.waitingFor());
         json.put("shard", operation.plan().shard());
         json.put("startedAt", Instant.ofEpochMilli(operation.startedAtMillis()).toString())
                 .put("endedAt", endedAt(operation))
@@ -74,39 +76,19 @@ final class OperationJson {
         // After replanning, the plan no longer includes the slots that have already been migrated.
         int known =
                 journal.progress().slotsDone() + journal.progress().slotsSkipped() + open + journal.pendingSlotCount();
+
         json.putObject("progress")
                 .put("slots", Math.max(operation.plan().slots().size(), known))
                 .put("slotsDone", journal.progress().slotsDone())
                 .put("slotsOpen", open)
                 .put("slotsWaiting", journal.pendingSlotCount())
                 .put("slotsSkipped", journal.progress().slotsSkipped())
-                .put(
-                        "keys",
-                        ownProgress
-                                .map(LiveProgress::keys)
-                                .orElse(journal.progress().keys()))
-                .put(
-                        "bytes",
-                        ownProgress
-                                .map(LiveProgress::bytes)
-                                .orElse(journal.progress().bytes()))
-                .put(
-                        "keysTotal",
-                        ownProgress
-                                .map(LiveProgress::keysTotal)
-                                .orElse(journal.progress().keys()))
-                .put(
-                        "keysPerSecond",
-                        ownProgress.map(LiveProgress::keysPerSecond).orElse(0L))
-                .put(
-                        "bytesPerSecond",
-                        ownProgress.map(LiveProgress::bytesPerSecond).orElse(0L))
-                .put(
-                        "etaMillis",
-                        ownProgress
-                                .map(LiveProgress::etaMillis)
-                                .filter(eta -> eta >= 0)
-                                .orElse(null));
+                .put("keys", progress == null ? journal.progress().keys() : progress.keys())
+                .put("bytes", progress == null ? journal.progress().bytes() : progress.bytes())
+                .put("keysTotal", progress == null ? journal.progress().keys() : progress.keysTotal())
+                .put("keysPerSecond", progress == null ? 0 : progress.keysPerSecond())
+                .put("bytesPerSecond", progress == null ? 0 : progress.bytesPerSecond())
+                .put("etaMillis", progress == null || progress.etaMillis() < 0 ? null : progress.etaMillis());
         addMeasure(json, operation.plan());
         json.set("nodes", nodes(operation.plan()));
         json.set("moves", moves(operation.plan().moves()));
@@ -125,7 +107,7 @@ final class OperationJson {
                 : Instant.ofEpochMilli(operation.endedAtMillis()).toString();
     }
 
-    private static ObjectNode plan(OperationResult.Planned planned) {
+    static ObjectNode plan(OperationResult.Planned planned) {
         OperationPlan plan = planned.plan();
         ObjectNode json = ApiJson.object()
                 .put("dryRun", true)
@@ -134,13 +116,17 @@ final class OperationJson {
                 .put("shard", plan.shard())
                 .put("slots", plan.slots().size());
         addMeasure(json, plan);
-        planned.memory().ifPresent(memory -> json.set("memory", MemoryJson.of(memory)));
+        planned.memory().ifPresent(memory -> json.set("memory", memory(memory)));
         json.set("nodes", nodes(plan));
         ArrayNode moves = moves(plan.moves());
         for (int i = 0; i < moves.size(); i++) {
-            addSizeEstimate((ObjectNode) moves.get(i), planned.weights().get(i));
+            Optional<ScanStats> estimate = planned.weights().get(i);
+            ObjectNode move = addSizeEstimate((ObjectNode) moves.get(i), estimate);
+            move.set(
+                    "bigKeySlots",
+                    FrameEncoder.slots(estimate.map(ScanStats::bigSlots).orElse(SlotSet.empty())));
             OptionalLong left = planned.memoryLeft().get(i);
-            ((ObjectNode) moves.get(i)).put("targetMemoryLeft", left.isPresent() ? left.getAsLong() : null);
+            move.put("targetMemoryLeft", left.isPresent() ? left.getAsLong() : null);
         }
         json.set("moves", moves);
         ArrayNode problems = json.putArray("problems");
@@ -157,13 +143,40 @@ final class OperationJson {
         return json;
     }
 
-    private static void addSizeEstimate(ObjectNode move, Optional<ScanStats> estimate) {
-        move.put("keys", estimate.map(ScanStats::keys).orElse(null))
+    static ObjectNode addSizeEstimate(ObjectNode json, Optional<ScanStats> estimate) {
+        return json.put("keys", estimate.map(ScanStats::keys).orElse(null))
                 .put("bytes", estimate.map(ScanStats::bytes).orElse(null))
-                .put("biggestKeyBytes", estimate.map(ScanStats::biggestBytes).orElse(null))
-                .set(
-                        "bigKeySlots",
-                        FrameEncoder.slots(estimate.map(ScanStats::bigSlots).orElse(SlotSet.empty())));
+                .put("biggestKeyBytes", estimate.map(ScanStats::biggestBytes).orElse(null));
+    }
+
+    /** Describes the effect of a rebalance by memory. */
+    private static ObjectNode memory(MemoryReport report) {
+        MemoryBalance balance = report.balance();
+        ObjectNode json = ApiJson.object()
+                .put("bytesToMove", balance.bytesToMove())
+                .put("toleranceBytes", balance.toleranceBytes());
+        ArrayNode shards = json.putArray("shards");
+        for (MemoryBalance.ShardChange shard : balance.shards()) {
+            MeasuringMethod method = report.methods().get(shard.shard());
+            shards.addObject()
+                    .put("shard", shard.shard())
+                    .put("weight", shard.weight())
+                    .put("bytesBefore", shard.bytesBefore())
+                    .put("bytesAfter", shard.bytesAfter())
+                    .put("slotsBefore", shard.slotsBefore())
+                    .put("slotsAfter", shard.slotsAfter())
+                    .put("limitedByMaxmemory", shard.limitedByMaxmemory())
+                    .put("method", method == null ? null : method.label());
+        }
+        ArrayNode oversized = json.putArray("oversizedSlots");
+        for (MemoryBalance.OversizedSlot slot : balance.oversizedSlots()) {
+            oversized
+                    .addObject()
+                    .put("slot", slot.slot())
+                    .put("shard", slot.shard())
+                    .put("bytes", slot.bytes());
+        }
+        return json;
     }
 
     /** Lists the nodes that form a new shard, join a shard, or leave. */
@@ -188,16 +201,5 @@ final class OperationJson {
                     .set("slots", FrameEncoder.slots(move.slots()));
         }
         return array;
-    }
-
-    /** Converts a result to the response body, or throws {@link ApiException} for a refusal. */
-    static JsonNode reply(Operations all, OperationResult result) {
-        if (result instanceof OperationResult.Accepted accepted) {
-            return operation(all, accepted.operation(), Optional.empty());
-        }
-        if (result instanceof OperationResult.Planned planned) {
-            return plan(planned);
-        }
-        throw new ApiException((Result.Refused) result);
     }
 }

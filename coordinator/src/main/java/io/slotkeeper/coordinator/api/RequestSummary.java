@@ -51,9 +51,7 @@ record RequestSummary(Optional<String> shard, String text, Effect effect) {
                     ? Optional.of(drill.target())
                     : shardOf(drill.target(), state);
             return new RequestSummary(
-                    shard,
-                    "the drill " + DrillEndpoints.name(drill.fault()),
-                    drill.dryRun() ? Effect.NONE : Effect.ALWAYS);
+                    shard, "the drill " + ApiJson.label(drill.fault()), drill.dryRun() ? Effect.NONE : Effect.ALWAYS);
         }
         return request instanceof OperationRequest operation
                 ? ofOperation(operation, state)

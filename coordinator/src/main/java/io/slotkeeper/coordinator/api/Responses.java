@@ -1,7 +1,6 @@
 package io.slotkeeper.coordinator.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.coordinator.json.JsonText;
 import io.vertx.core.Future;
@@ -9,9 +8,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +30,8 @@ final class Responses {
     }
 
     /** Responds with the result of a future, or with a problem document if the future fails. */
-    static <T> void json(RoutingContext ctx, Future<T> future, Function<T, JsonNode> body) {
-        future.map(body).onSuccess(json -> json(ctx, json)).onFailure(ctx::fail);
+    static void json(RoutingContext ctx, Future<? extends JsonNode> body) {
+        body.onComplete(json -> json(ctx, json), ctx::fail);
     }
 
     static void send(RoutingContext ctx, int status, String contentType, Buffer body) {
@@ -44,6 +45,18 @@ final class Responses {
 
     static Buffer bytes(JsonNode json) {
         return Buffer.buffer(JsonText.write(json));
+    }
+
+    /** Reads a static file from the class path. Blocks briefly. */
+    static Buffer resource(String path) {
+        try (InputStream in = Responses.class.getResourceAsStream(path)) {
+            if (in == null) {
+                throw new IllegalStateException(path + " is missing from the class path; build the coordinator again");
+            }
+            return Buffer.buffer(in.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + path + " from the class path", e);
+        }
     }
 
     /** Adds the security headers that every response carries. */
@@ -99,8 +112,7 @@ final class Responses {
     }
 
     private static void problem(RoutingContext ctx, ApiException problem) {
-        ObjectNode json = JsonNodeFactory.instance
-                .objectNode()
+        ObjectNode json = ApiJson.object()
                 .put("type", "urn:slotkeeper:problem:" + words(problem.code(), '-'))
                 .put("title", title(problem.code()))
                 .put("status", problem.status())

@@ -7,15 +7,17 @@ import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.core.raftlog.ClusterState;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
 
-/** Serves the health checks, the metrics, the state backup and the API description. */
-final class ServiceEndpoints {
+/** Serves the health checks, the metrics and the state backup. */
+record ServiceEndpoints(
+        CoordinatorOperations operations, SlotMapPublisher publisher, PrometheusMeterRegistry registry) {
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
+
     private static final String INDEX = """
             Slotkeeper coordinator
 
@@ -28,33 +30,15 @@ final class ServiceEndpoints {
             /openapi.yaml     the complete API specification
             """;
 
-    private final CoordinatorOperations operations;
-    private final SlotMapPublisher publisher;
-    private final PrometheusMeterRegistry registry;
-    private final Buffer openApi = Resources.read("/openapi.yaml");
-
-    ServiceEndpoints(CoordinatorOperations operations, SlotMapPublisher publisher, PrometheusMeterRegistry registry) {
-        this.publisher = publisher;
-        this.operations = operations;
-        this.registry = registry;
-    }
-
-    List<RestOperation> endpoints() {
-        return List.of(
-                RestOperation.get(
-                        "/", ctx -> Responses.send(ctx, 200, "text/plain; charset=utf-8", Buffer.buffer(INDEX))),
-                RestOperation.get("/openapi.yaml", ctx -> Responses.send(ctx, 200, "application/yaml", openApi)),
-                RestOperation.get("/health/live", this::liveOrServing),
-                RestOperation.get("/health/ready", this::ready),
-                RestOperation.get("/v1/backup", this::backup),
-                RestOperation.get("/metrics", this::metrics));
+    static void index(RoutingContext ctx) {
+        Responses.send(ctx, 200, "text/plain; charset=utf-8", Buffer.buffer(INDEX));
     }
 
     /**
      * Returns a backup of the coordinator state. The backup is Base64 text, so that it survives any kind of file
      * transfer.
      */
-    private void backup(RoutingContext ctx) {
+    JsonNode backup(RoutingContext ctx) {
         if (!HttpAccess.isAdmin(ctx)) {
             throw new ApiException(
                     ProblemCode.ADMIN_TOKEN_REQUIRED,
@@ -66,46 +50,40 @@ final class ServiceEndpoints {
                     ProblemCode.NOT_READY,
                     "this coordinator has not received any state from a leader yet, so there is nothing to back up");
         }
-        Responses.json(
-                ctx,
-                ApiJson.object()
-                        .put("cluster", state.clusterId())
-                        .put("version", state.map().version())
-                        .put("backup", Base64.getEncoder().encodeToString(LogBackup.of(state))));
+        return ApiJson.object()
+                .put("cluster", state.clusterId())
+                .put("version", state.map().version())
+                .put("backup", Base64.getEncoder().encodeToString(LogBackup.of(state)));
     }
 
     static void live(RoutingContext ctx) {
         Responses.json(ctx, ApiJson.object().put("status", "live"));
     }
 
-    private void liveOrServing(RoutingContext ctx) {
+    void liveOrServing(RoutingContext ctx) {
         ApiException.requireServed(
                 !ctx.queryParams().contains("serving") || publisher.standing().acceptsClients());
         live(ctx);
     }
 
-    private void ready(RoutingContext ctx) {
+    Future<JsonNode> ready(RoutingContext ctx) {
         ApiException.requireServed(isServed(publisher.standing(), ctx));
-        Optional<String> group = QueryParameter.group(ctx);
-        Responses.json(
-                ctx,
-                operations.status(),
-                all -> readiness(group.map(all::ofGroup).orElse(all)));
+        Optional<String> group = RequestUrl.group(ctx);
+        return operations.status().map(all -> {
+            ClusterOverview overview = group.map(all::ofGroup).orElse(all);
+            if (!overview.ready()) {
+                throw new ApiException(ProblemCode.NOT_READY, overview.text());
+            }
+            return ApiJson.object().put("status", "ready").put("text", overview.text());
+        });
     }
 
     /** Returns whether the group that the request names is served, or else all shards. */
     static boolean isServed(MapStanding standing, RoutingContext ctx) {
-        return QueryParameter.group(ctx).map(standing::serves).orElseGet(standing.withheld()::isEmpty);
+        return RequestUrl.group(ctx).map(standing::serves).orElseGet(standing.withheld()::isEmpty);
     }
 
-    private static JsonNode readiness(ClusterOverview overview) {
-        if (!overview.ready()) {
-            throw new ApiException(ProblemCode.NOT_READY, overview.text());
-        }
-        return ApiJson.object().put("status", "ready").put("text", overview.text());
-    }
-
-    private void metrics(RoutingContext ctx) {
+    void metrics(RoutingContext ctx) {
         ctx.vertx()
                 .executeBlocking(registry::scrape, false)
                 .onSuccess(text -> Responses.send(ctx, 200, PROMETHEUS, Buffer.buffer(text)))

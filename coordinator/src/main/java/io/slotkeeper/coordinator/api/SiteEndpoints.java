@@ -12,42 +12,32 @@ import io.slotkeeper.core.request.RefusalCode;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Serves the state of the sites, and the steps that move the coordinators' work between them. No request is forwarded. */
 record SiteEndpoints(CoordinatorOperations operations, SiteOperations sites) {
     private static final int MAX_PROBLEMS = 5;
 
-    List<RestOperation> endpoints() {
-        return List.of(RestOperation.get("/v1/site", this::show), RestOperation.post("/v1/site", this::perform));
-    }
-
-    private void show(RoutingContext ctx) {
+    Future<JsonNode> show(RoutingContext ctx) {
         Optional<String> zone = Optional.ofNullable(ctx.queryParams().get("zone"));
-        Responses.json(ctx, operations.overview(), overview -> details(overview, zone));
+        return operations.overview().map(overview -> details(overview, zone));
     }
 
-    private void perform(RoutingContext ctx) {
+    Future<JsonNode> perform(RoutingContext ctx) {
         Caller caller = HttpAccess.caller(ctx);
-        JsonNode body = JsonBody.read(JsonBody.bytesOf(ctx), Set.of("action", "zone"));
+        JsonBody body = JsonBody.read(JsonBody.bytesOf(ctx), "action", "zone");
         Action action = Stream.of(Action.values())
-                .filter(known -> JsonBody.text(body, "action").equals(Optional.of(nameOf(known))))
+                .filter(known -> body.text("action").equals(Optional.of(ApiJson.label(known))))
                 .findFirst()
-                .orElseThrow(() -> new ApiException(
-                        ProblemCode.INVALID_REQUEST, "action must be declare, retire, activate or follow"));
-        String zone = JsonBody.text(body, "zone").orElse("");
+                .orElseThrow(() -> ApiException.invalid("action must be declare, retire, activate or follow"));
+        String zone = body.text("zone").orElse("");
         if (zone.isEmpty() == (action == Action.DECLARE)) {
-            throw new ApiException(
-                    ProblemCode.INVALID_REQUEST, "the action declare needs a zone, and no other takes one");
+            throw ApiException.invalid("the action declare needs a zone, and no other takes one");
         }
-        String text = "the site action " + nameOf(action);
-        if (!caller.mayChange(Optional.empty())) {
-            throw caller.forbid(text);
-        }
-        Future<ClusterOverview> done = Future.fromCompletionStage(
+        String text = "the site action " + ApiJson.label(action);
+        caller.requireAdmin(text);
+        return Future.fromCompletionStage(
                         sites.perform(action, zone).toCompletionStage(),
                         ctx.vertx().getOrCreateContext())
                 .recover(failure -> Future.failedFuture(
@@ -56,8 +46,8 @@ record SiteEndpoints(CoordinatorOperations operations, SiteOperations sites) {
                                 : new ApiException(
                                         RefusalCode.OUTCOME_UNKNOWN, failure.getMessage() + "; repeat the request")))
                 .onSuccess(_ -> caller.recordChange(operations, "", text))
-                .compose(_ -> operations.overview());
-        Responses.json(ctx, done, overview -> details(overview, Optional.empty()));
+                .compose(_ -> operations.overview())
+                .map(overview -> details(overview, Optional.empty()));
     }
 
     /** Adds the readiness of the standby site to a status, if there is such a site. */
@@ -88,9 +78,9 @@ record SiteEndpoints(CoordinatorOperations operations, SiteOperations sites) {
         ObjectNode json = ApiJson.object()
                 .put("id", operations.id())
                 .put("site", view.site())
-                .put("role", nameOf(view.role()))
+                .put("role", ApiJson.label(view.role()))
                 .put("leads", view.leads())
-                .put("otherRole", view.other().map(SiteEndpoints::nameOf).orElse(null))
+                .put("otherRole", view.other().map(ApiJson::label).orElse(null))
                 .put("generation", operations.state().sites().generation())
                 .put("twoGroups", operations.state().sites().twoGroups())
                 .put("operationInProgress", operations.state().operations().hasLive());
@@ -107,9 +97,5 @@ record SiteEndpoints(CoordinatorOperations operations, SiteOperations sites) {
                         .put("lagBytes", row.lagBytes())
                         .put("problem", row.problem().orElse(null)));
         return json;
-    }
-
-    private static String nameOf(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
     }
 }

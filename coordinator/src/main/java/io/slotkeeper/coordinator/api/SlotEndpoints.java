@@ -1,8 +1,12 @@
 package io.slotkeeper.coordinator.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slotkeeper.coordinator.publish.FrameEncoder;
 import io.slotkeeper.coordinator.publish.MapFrame;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
+import io.slotkeeper.coordinator.publish.SubscriberGroup;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.overview.MapStanding;
@@ -10,33 +14,31 @@ import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.OperationResult;
 import io.slotkeeper.core.request.RefusalCode;
-import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Serves {@code /v1/slots} and {@code /v1/keys}, which locate slots and keys. */
+/** Serves the slot map and its stream, and locates slots and keys. */
 record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publisher) {
-    private static final String KEYS = "/v1/keys/";
+    /** The only supported subprotocol. A client that offers no subprotocol gets the same frames. */
+    static final String SUBPROTOCOL = "slotkeeper.v1.json";
 
-    List<RestOperation> endpoints() {
-        return List.of(
-                RestOperation.get("/v1/slots", this::slots),
-                RestOperation.get("/v1/slots/{slot}", this::slot),
-                RestOperation.get("/v1/slots/{slot}/content", this::content),
-                RestOperation.get(KEYS + "{key}", this::key));
-    }
+    private static final Logger LOG = LoggerFactory.getLogger(SlotEndpoints.class);
 
-    private void slots(RoutingContext ctx) {
+    void slots(RoutingContext ctx) {
         // Read from the publisher, not from the state: a client resumes the stream at this version, so the stream must
         // not be behind it.
-        snapshot(publisher, QueryParameter.flag(ctx, "current"))
+        snapshot(publisher, RequestUrl.flag(ctx, "current"))
                 .onSuccess(snapshot -> send(ctx, snapshot))
                 .onFailure(ctx::fail);
     }
@@ -59,6 +61,41 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
         });
     }
 
+    /** Upgrades the request to a WebSocket and passes it to the publisher. */
+    void stream(RoutingContext ctx, SubscriberGroup group) {
+        HttpServerRequest request = ctx.request();
+        OptionalLong since = RequestUrl.number(ctx, "since", 0, Long.MAX_VALUE);
+        if (!"websocket".equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE))) {
+            ctx.response().putHeader(HttpHeaders.UPGRADE, "websocket");
+            throw new ApiException(
+                    ProblemCode.UPGRADE_REQUIRED,
+                    "this endpoint is a WebSocket; connect with ws://, or read the map once at /v1/slots");
+        }
+        checkSubprotocol(request.headers().getAll("Sec-WebSocket-Protocol"));
+        // A client without a map still gets the last one, if the agents confirm it.
+        if (since.isPresent() && !group.hasLeaderContact()) {
+            throw new ApiException(
+                    ProblemCode.NOT_READY,
+                    "this coordinator has no leader and cannot stream changes; connect to another coordinator");
+        }
+        ApiException.requireServed(publisher.standing().servesMap());
+        request.toWebSocket()
+                .onSuccess(socket -> group.add(socket, since))
+                .onFailure(e -> LOG.debug("{} failed to open a stream: {}", request.remoteAddress(), e.toString()));
+    }
+
+    private static void checkSubprotocol(List<String> offered) {
+        boolean known = offered.isEmpty()
+                || offered.stream()
+                        .flatMap(line -> Arrays.stream(line.split(",")))
+                        .anyMatch(name -> name.trim().equals(SUBPROTOCOL));
+        if (!known) {
+            throw new ApiException(
+                    ProblemCode.UNSUPPORTED_SUBPROTOCOL,
+                    "none of the offered subprotocols is known; offer " + SUBPROTOCOL + ", or none");
+        }
+    }
+
     private static void send(RoutingContext ctx, MapFrame snapshot) {
         String tag = "\"" + snapshot.version() + "\"";
         ctx.response().putHeader(HttpHeaders.ETAG, tag).putHeader(HttpHeaders.CACHE_CONTROL, "no-cache");
@@ -77,35 +114,26 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
                         .anyMatch(t -> t.equals("*") || t.equals(tag) || t.equals("W/" + tag));
     }
 
-    private void slot(RoutingContext ctx) {
+    JsonNode slot(RoutingContext ctx) {
         requireSlots();
-        Responses.json(ctx, location(slotOf(ctx)));
+        return location(slotOf(ctx));
     }
 
     /**
      * Returns the number and size of the keys in a slot. A replica does the scan if there is one, so that clients of
      * the primary are not delayed.
      */
-    private void content(RoutingContext ctx) {
+    Future<JsonNode> content(RoutingContext ctx) {
         requireSlots();
         int slot = slotOf(ctx);
         String shard = owner(slot, operations.state().map()).id();
         SlotSet one = SlotSet.of(List.of(SlotRange.of(slot)));
-        Responses.json(ctx, operations.submit(OperationRequest.Start.sizeQuery(one)), result -> {
-            if (result instanceof Result.Refused refused) {
-                throw new ApiException(refused);
-            }
-            Optional<ScanStats> estimate = result instanceof OperationResult.Planned planned
+        return operations.submit(OperationRequest.Start.sizeQuery(one)).map(result -> {
+            Optional<ScanStats> estimate = ApiException.unlessRefused(result) instanceof OperationResult.Planned planned
                     ? planned.weights().stream().flatMap(Optional::stream).findFirst()
                     : Optional.empty();
-            return ApiJson.object()
-                    .put("slot", slot)
-                    .put("shard", shard)
-                    .put("keys", estimate.map(ScanStats::keys).orElse(null))
-                    .put("bytes", estimate.map(ScanStats::bytes).orElse(null))
-                    .put(
-                            "biggestKeyBytes",
-                            estimate.map(ScanStats::biggestBytes).orElse(null));
+            return OperationJson.addSizeEstimate(
+                    ApiJson.object().put("slot", slot).put("shard", shard), estimate);
         });
     }
 
@@ -127,10 +155,9 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
         return Integer.parseInt(given);
     }
 
-    private void key(RoutingContext ctx) {
+    JsonNode key(RoutingContext ctx) {
         requireSlots();
-        byte[] key = PercentEncoding.decode(ctx.request().path().substring(KEYS.length()));
-        Responses.json(ctx, location(KeySlot.of(key)));
+        return location(KeySlot.of(RequestUrl.decode(ctx.request().path().substring("/v1/keys/".length()))));
     }
 
     private ObjectNode location(int slot) {
@@ -138,7 +165,12 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
         MapStanding standing = publisher.standing();
         ApiException.requireServed(
                 map.ownerOf(slot).map(shard -> standing.serves(shard.id())).orElse(standing.servesMap()));
-        return ApiJson.slot(slot, owner(slot, map), map);
+        Shard shard = owner(slot, map);
+        ObjectNode json = ApiJson.object().put("slot", slot).put("shard", shard.id());
+        json.put("version", map.version()).set("primary", FrameEncoder.node(shard.primary(), map));
+        ArrayNode replicas = json.putArray("replicas");
+        shard.replicas().forEach(replica -> replicas.add(FrameEncoder.node(replica, map)));
+        return FrameEncoder.withInSyncSet(json, shard, map);
     }
 
     private static Shard owner(int slot, SlotMap map) {

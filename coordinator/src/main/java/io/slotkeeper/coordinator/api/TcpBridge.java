@@ -64,10 +64,7 @@ public final class TcpBridge {
                 .listen(port, host)
                 .map(bridge -> new TcpBridge(
                         bridge, publisher.addWithholdListener(() -> subscribers.forEach(NetSocket::close))))
-                .recover(e -> Future.failedFuture(new IOException(
-                        "cannot listen on " + host + ":" + port + " (" + e.getMessage()
-                                + "); free that port, or choose another with --bridge-port",
-                        e)));
+                .recover(e -> HttpApi.cannotListen(host, port, "--bridge-port", e));
     }
 
     private static boolean subscribesToMap(BridgeEvent event) {

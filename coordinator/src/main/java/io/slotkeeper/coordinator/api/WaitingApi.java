@@ -48,7 +48,7 @@ public final class WaitingApi {
                 .requestHandler(HttpRoutes.waitingRouter(vertx, waitingFor))
                 .listen()
                 .map(server -> new WaitingApi(vertx, new InetSocketAddress(host, port), server))
-                .recover(e -> HttpApi.cannotListen(host, port, e));
+                .recover(e -> HttpApi.cannotListen(host, port, "--http-port", e));
     }
 
     /**

@@ -319,7 +319,8 @@ class HttpApiTest {
                                 api.group,
                                 new FakeGroup(),
                                 api.memberStates,
-                                new SingleSite()),
+                                new SingleSite(),
+                                Optional.empty()),
                         new HttpApiOptions("127.0.0.1", taken, 1))))
                 .cause()
                 .cause()

@@ -49,7 +49,8 @@ class OpenApiTest {
                 api.group,
                 new FakeGroup(),
                 api.memberStates,
-                new SingleSite());
+                new SingleSite(),
+                Optional.empty());
         Set<String> routed = HttpRoutes.endpoints(services, null).stream()
                 .map(e -> e.method().name().toLowerCase(Locale.ROOT) + " " + e.path())
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 class RebalanceBodyTest {
     @Test
     void slotsAreTheDefault() {
-        assertThat(OperationBody.start(body("'kind':'rebalance','by':'slots'")))
-                .isEqualTo(OperationBody.start(body("'kind':'rebalance'")))
+        assertThat(OperationEndpoints.startRequest(body("'kind':'rebalance','by':'slots'")))
+                .isEqualTo(OperationEndpoints.startRequest(body("'kind':'rebalance'")))
                 .extracting(OperationRequest.Start::kind)
                 .isEqualTo(OperationKind.REBALANCE);
     }
@@ -21,8 +21,8 @@ class RebalanceBodyTest {
     void restAndTheEventBusAcceptMemory() {
         byte[] body = body("'kind':'rebalance','by':'memory'");
 
-        assertThat(OperationBody.start(body).kind()).isEqualTo(OperationKind.REBALANCE_BY_MEMORY);
-        assertThat(OperationBody.ofBus(body)).hasValue(OperationBody.start(body));
+        assertThat(OperationEndpoints.startRequest(body).kind()).isEqualTo(OperationKind.REBALANCE_BY_MEMORY);
+        assertThat(OperationEndpoints.busRequest(body)).hasValue(OperationEndpoints.startRequest(body));
     }
 
     @Test
@@ -33,7 +33,7 @@ class RebalanceBodyTest {
     }
 
     private static void assertRefused(String fields, String message) {
-        assertThatThrownBy(() -> OperationBody.start(body(fields)))
+        assertThatThrownBy(() -> OperationEndpoints.startRequest(body(fields)))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining(message);
     }

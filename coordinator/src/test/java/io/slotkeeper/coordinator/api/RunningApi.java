@@ -18,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -59,7 +60,8 @@ public final class RunningApi implements AutoCloseable {
                         group,
                         groupOperations,
                         memberStates,
-                        new SingleSite()),
+                        new SingleSite(),
+                        Optional.empty()),
                 new HttpApiOptions("127.0.0.1", 0, 3)));
     }
 

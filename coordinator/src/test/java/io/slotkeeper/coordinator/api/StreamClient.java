@@ -25,7 +25,7 @@ final class StreamClient {
                 .setHost("127.0.0.1")
                 .setPort(port)
                 .setURI(uri)
-                .addSubProtocol(StreamEndpoint.SUBPROTOCOL);
+                .addSubProtocol(SlotEndpoints.SUBPROTOCOL);
         var opening = client.webSocket().textMessageHandler(text -> stream.frames.add(parse(text)));
         stream.socket = RunningApi.await(opening.connect(options));
         return stream;

@@ -71,7 +71,11 @@ class ZoneSwitchoverTest {
     }
 
     private static PromotionRequest parse(ElectionKind kind, String body) {
-        return PromotionBody.ofRest(kind, "s1", body.replace('\'', '"').getBytes(UTF_8));
+        return PromotionEndpoints.request(
+                kind,
+                "s1",
+                JsonBody.read(
+                        body.replace('\'', '"').getBytes(UTF_8), "to", "zone", "force", "dryRun", "timeoutMillis"));
     }
 
     private Future<JsonNode> run() {
@@ -87,6 +91,6 @@ class ZoneSwitchoverTest {
             }
         };
         refusing.form(3);
-        return ZoneSwitchover.run(refusing, new Caller(Grant.ALL, "a test"), TO_B);
+        return new PromotionEndpoints(refusing).switchAllOver(new Caller(Grant.ALL, "a test"), TO_B);
     }
 }
