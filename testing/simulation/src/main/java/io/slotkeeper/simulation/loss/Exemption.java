@@ -13,7 +13,7 @@ public enum Exemption {
     RESTART_WHILE_RELEASED(
             "a node restarted while its group was released, so Slotkeeper neither prevented nor reported a loss"),
     HOST_LOST_WITHOUT_TIMER(
-            "a primary's host was lost while no lease timer was known to be armed, and the operator forced a failover");
+            "a primary's host was lost while no candidate held a lease timer that counts, and the operator forced a failover");
 
     private final String description;
 

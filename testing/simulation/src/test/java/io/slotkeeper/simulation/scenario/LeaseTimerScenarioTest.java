@@ -118,6 +118,35 @@ class LeaseTimerScenarioTest {
         assertThat(joining()).isEmpty();
     }
 
+    /** The agent of the crashed replica still holds a timer, but the only candidate has no part in the lease. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theStatusAdvisesAForcedFailoverIfAHostIsLostBeforeItsOnlyReplicaIsAdmitted(boolean formerStandby) {
+        FakeAgent candidate = replicas.get(0);
+        cluster.crash(replicas.get(1));
+        if (formerStandby) {
+            candidate.priority(0);
+            cluster.run(3000);
+            candidate.priority(100);
+            assertThat(cluster.runUntil(() -> !joining().isEmpty(), 5000)).isTrue();
+        } else {
+            candidate.stop();
+            cluster.run(3000);
+            candidate.restart();
+        }
+        primary.stop();
+        cluster.isolate(primary);
+        cluster.crash(primary);
+
+        assertThat(cluster.runUntil(this::isReplaced, 10_000)).isFalse();
+        assertThat(cluster.leader().loop().overview(cluster.leader().now()).text())
+                .contains("no replica can be promoted", "run `slotkeeper failover s1 --force`");
+
+        failOver(true);
+        assertThat(cluster.primaryOf(SHARD)).isEqualTo(candidate);
+        assertThat(cluster.acceptsWrites(candidate)).isTrue();
+    }
+
     @Test
     void aDroppedHolderDoesNotJustifyAFailover() {
         replicas.forEach(replica -> cluster.network().cutBothWays(replica.name(), primary.name()));

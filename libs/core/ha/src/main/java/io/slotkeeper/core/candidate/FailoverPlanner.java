@@ -167,9 +167,7 @@ public record FailoverPlanner(FailoverSettings settings) {
                 (view.replicas().isEmpty() ? "" : failover + " promotes a replica despite the pause.")
                         + " `slotkeeper resume` ends a cluster-wide pause, and `slotkeeper resume --shard "
                         + view.shard().id() + "` ends a pause of this shard.";
-            case NO_LEASE_TIMER ->
-                " If the primary has stopped, run `slotkeeper failover "
-                        + view.shard().id() + " --force`.";
+            case NO_LEASE_TIMER -> stoppedPrimaryAdvice(view);
             case REPLICAS_LAG, REPLICA_AWAITED ->
                 failover + " promotes the best replica anyway; writes that it has not received are lost.";
             case CONFIRMED_WRITES_AT_RISK ->
@@ -180,7 +178,9 @@ public record FailoverPlanner(FailoverSettings settings) {
                         : view.anyReplica(ObservedNode::isBlocked)
                                 ? " A blocked replica is promoted as soon as it answers."
                                 : " Start " + view.primary().name() + " again."
-                                        + standbyAdvice(ranking).orElseGet(() -> lastResort(view));
+                                        + joiningAdvice(ranking)
+                                                .or(() -> standbyAdvice(ranking))
+                                                .orElseGet(() -> lastResort(view));
             default -> "";
         };
     }
@@ -196,6 +196,20 @@ public record FailoverPlanner(FailoverSettings settings) {
                         + "the confirmed writes, if any, that reached no disk. With `unclean-recovery`, that is automatic."
                 : "The shard waits for " + awaited + ". " + force
                         + "the confirmed writes, if any, that are only there.";
+    }
+
+    private static String stoppedPrimaryAdvice(ShardView view) {
+        return " If the primary has stopped, run `slotkeeper failover "
+                + view.shard().id() + " --force`.";
+    }
+
+    /** Only the primary's agent can acknowledge a joining replica, so waiting does not help while that agent is lost. */
+    private static Optional<String> joiningAdvice(ReplicaRanking ranking) {
+        ShardView view = ranking.view();
+        return view.primary().agentLost()
+                        && view.anyReplica(replica -> ranking.exclusion(replica).equals(Optional.of(Exclusion.JOINING)))
+                ? Optional.of(stoppedPrimaryAdvice(view))
+                : Optional.empty();
     }
 
     private static Optional<String> standbyAdvice(ReplicaRanking ranking) {
