@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,7 @@ class CacheScenarioTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"true,LEASE", "true,CONFIRMED", "false,LEASE", "false,CONFIRMED"})
     void anyRunningNodeServes(boolean standalone, WriteSafety safety) {

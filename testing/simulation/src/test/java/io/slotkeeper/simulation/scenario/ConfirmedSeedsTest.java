@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs fixed ranges of seeds under {@code write-safety confirmed}. */
 class ConfirmedSeedsTest {
-    private static final long QUICK = 100;
+    private static final long QUICK = 30;
     private static final long MAX_SEEDS_FOR_FLAW = 500;
 
     @ParameterizedTest(name = "standalone: {0}")
@@ -26,7 +26,7 @@ class ConfirmedSeedsTest {
     @ParameterizedTest(name = "standalone: {0}")
     @ValueSource(booleans = {false, true})
     void moreSeedsLoseNoConfirmedWrite(boolean standalone) {
-        run(standalone, QUICK, 400);
+        run(standalone, QUICK, 470);
     }
 
     @Test

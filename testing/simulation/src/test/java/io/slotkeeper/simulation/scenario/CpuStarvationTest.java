@@ -8,6 +8,7 @@ import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ class CpuStarvationTest {
     private static final long DURATION_MILLIS = 120_000;
     private static final long POLL_MILLIS = 20;
 
+    @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "all processes on the machine,    450, 450, 450",

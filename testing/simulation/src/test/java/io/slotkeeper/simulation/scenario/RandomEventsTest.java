@@ -14,6 +14,7 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,7 +28,17 @@ class RandomEventsTest {
 
     @Test
     void theClusterRecoversFromRandomFaults() {
-        Property.check(200, input -> {
+        checkRecovery(10);
+    }
+
+    @Test
+    @Tag("full")
+    void theClusterRecoversFromManyMoreRandomFaults() {
+        checkRecovery(190);
+    }
+
+    private static void checkRecovery(int tries) {
+        Property.check(tries, input -> {
             long seed = input.draw("seed", longs());
             Random random = new Random(seed);
             StagedCluster cluster = StagedCluster.formed(1 + random.nextInt(3), 1 + random.nextInt(2));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs fixed ranges of seeds. {@code .ci/release seeds} runs fresh ones, and {@code slotkeeper bench simulate} any range. */
 class SeedRangeTest {
-    private static final long QUICK = 50;
+    private static final long QUICK = 20;
 
     @Test
     void firstSeedsViolateNothing() {
@@ -25,13 +25,13 @@ class SeedRangeTest {
     @Test
     @Tag("full")
     void moreSeedsViolateNothing() {
-        run(false, QUICK, 550);
+        run(false, QUICK, 580);
     }
 
     @Test
     @Tag("full")
     void moreSeedsWithDataFaultsViolateNothing() {
-        run(true, QUICK, 2000);
+        run(true, QUICK, 2030);
     }
 
     @Test
@@ -42,7 +42,7 @@ class SeedRangeTest {
     @Test
     @Tag("full")
     void moreSeedsWithoutClusterModeViolateNothing() {
-        run(true, true, QUICK, 1000);
+        run(true, true, QUICK, 1030);
     }
 
     @Test
@@ -53,7 +53,7 @@ class SeedRangeTest {
     @Test
     @Tag("full")
     void moreSeedsWithLongLeasesViolateNothing() {
-        runWithLongLeases(false, QUICK / 2, 300);
+        runWithLongLeases(false, QUICK / 2, 315);
         runWithLongLeases(true, 0, 150);
     }
 
