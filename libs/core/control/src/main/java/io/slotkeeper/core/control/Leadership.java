@@ -16,6 +16,7 @@ import io.slotkeeper.core.group.Groups;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.Responder;
 import io.slotkeeper.core.maintenance.Drains;
 import io.slotkeeper.core.maintenance.MaintenanceRequests;
 import io.slotkeeper.core.maintenance.Pauses;
@@ -58,7 +59,6 @@ import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.Request;
-import io.slotkeeper.core.reshard.GroupJoiner;
 import io.slotkeeper.core.reshard.OperationRequests;
 import io.slotkeeper.core.reshard.SparePolicyRunner;
 import java.util.Optional;
@@ -96,7 +96,6 @@ final class Leadership {
     private final MaintenanceRequests maintenanceRequests;
     private final Adoption adoption;
     private final Groups groups;
-    private final GroupJoiner groupJoiner;
     private final OperationProgressTracker progressTracker;
     private final ClusterWarnings clusterWarnings;
     private final Declarations declarations;
@@ -144,8 +143,8 @@ final class Leadership {
         successors = new SuccessorSettings(context);
         adoption = new Adoption(context, declarations);
         groups = new Groups(context, declarations);
-        groupJoiner = new GroupJoiner(context);
-        progressTracker = new OperationProgressTracker(context, Optional.of(migrations));
+
+        progressTracker = new OperationProgressTracker(context, Optional.of(migrations.migrator()));
         clusterWarnings = new ClusterWarnings(context);
         overviews = new OverviewBuilder(context, pauses, progressTracker, clusterWarnings);
         drills = new Drills(context, promotions, overviews);
@@ -228,12 +227,7 @@ final class Leadership {
             successors.reconcile(shard);
             lostWrites.tick(shard);
         });
-        if (context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
-            return;
-        }
-        if (standalone) {
-            groupJoiner.tick();
-        } else {
+        if (!context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
             spares.tick();
         }
     }
@@ -357,14 +351,16 @@ final class Leadership {
 
     void onRequest(long id, Request<?> request) {
         idleDetector.markDirty();
-        successors.refreshBefore(request, () -> dispatch(id, request));
+        Responder responder = new Responder(context, id);
+        successors.refreshBefore(request, () -> responder.attempt(() -> dispatch(responder, request)));
     }
 
-    private void dispatch(long id, Request<?> request) {
+    private void dispatch(Responder responder, Request<?> request) {
+        long id = responder.requestId();
         if (request instanceof PromotionRequest promotion) {
             promotions.onRequest(promotion, result -> context.emit(new Effect.Answer(id, result)));
         } else if (request instanceof OperationRequest operation) {
-            operations.onRequest(id, operation);
+            operations.onRequest(responder, operation);
         } else if (request instanceof MaintenanceRequest.Declare declare) {
             declarations.onRequest(id, declare);
         } else if (request instanceof MaintenanceRequest.SentinelLookup lookup) {

@@ -3,7 +3,7 @@ package io.slotkeeper.core.overview;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.membership.MembershipProgress;
-import io.slotkeeper.core.migrate.Migrations;
+import io.slotkeeper.core.migrate.Migrator;
 import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.operation.MoveJournal;
 import io.slotkeeper.core.operation.Operation;
@@ -25,7 +25,7 @@ public final class OperationProgressTracker {
 
     private final ClusterModel context;
     /** The leader's in-memory migration state; empty on a follower. */
-    private final Optional<Migrations> migrations;
+    private final Optional<Migrator> migrations;
 
     private final MembershipProgress awaited;
     private final Deque<Sample> samples = new ArrayDeque<>();
@@ -33,7 +33,7 @@ public final class OperationProgressTracker {
 
     private record Sample(long nanos, int slotsDone, long keys, long bytes) {}
 
-    public OperationProgressTracker(ClusterModel context, Optional<Migrations> migrations) {
+    public OperationProgressTracker(ClusterModel context, Optional<Migrator> migrations) {
         this.context = context;
         this.migrations = migrations;
         this.awaited = new MembershipProgress(context);
@@ -64,9 +64,8 @@ public final class OperationProgressTracker {
         return new Sample(
                 context.now().nanos(),
                 progress.slotsDone(),
-                progress.keys() + migrations.map(Migrations::keysInOpenBatches).orElse(0L),
-                progress.bytes()
-                        + migrations.map(Migrations::bytesInOpenBatches).orElse(0L));
+                progress.keys() + migrations.map(Migrator::keysInOpenBatches).orElse(0L),
+                progress.bytes() + migrations.map(Migrator::bytesInOpenBatches).orElse(0L));
     }
 
     /** Returns the progress of the current operation, or empty if there is none. */
@@ -81,7 +80,7 @@ public final class OperationProgressTracker {
         long left = Math.max(0, total - now.keys);
         String waitingFor = (journal.isFinished()
                         ? awaited.waitingFor(operation)
-                        : migrations.flatMap(Migrations::waitReason))
+                        : migrations.flatMap(Migrator::waitReason))
                 .orElse("");
         if (samples.size() < 2) {
             return new LiveProgress(operation.id(), now.keys, now.bytes, total, 0, 0, -1, waitingFor);

@@ -9,6 +9,8 @@ import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.request.RefusedException;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +29,13 @@ public final class LastCopyCheck {
                         .filter(view -> mayHoldKeys(cluster.observed(node)) && isAtRisk(view, cluster.observed(node)))
                         .map(view -> refusalText(node, view.shard())))
                 .findFirst();
+    }
+
+    /** Refuses a request if one of the nodes must not leave its shard now. */
+    public static void check(ClusterModel cluster, List<Node> leaving) {
+        refusalFor(cluster, leaving).ifPresent(reason -> {
+            throw new RefusedException(RefusalCode.PRIMARY_DOWN, reason);
+        });
     }
 
     private static boolean mayHoldKeys(ObservedNode node) {

@@ -94,7 +94,7 @@ final class BatchOpener {
      * migrated keys, but they have less redundancy there.
      */
     private void warnIfNoReplicaKeepsUp(String shard) {
-        Shard target = port.state().map().shard(shard).orElseThrow();
+        Shard target = port.shard(shard);
         if (!target.replicas().isEmpty() && !port.hasReplicaKeepingUp(target.primary()) && warned.add(shard)) {
             port.warn(
                     shard,
@@ -112,8 +112,7 @@ final class BatchOpener {
     }
 
     private boolean hasServingPrimary(String shard) {
-        return port.servesAsPrimary(
-                port.state().map().shard(shard).orElseThrow().primary());
+        return port.servesAsPrimary(port.shard(shard).primary());
     }
 
     /**
@@ -121,7 +120,7 @@ final class BatchOpener {
      * will follow.
      */
     private boolean isOwnedBy(SlotSet slots, String shard) {
-        Node holder = port.state().map().shard(shard).orElseThrow().primary();
+        Node holder = port.shard(shard).primary();
         return !slots.isEmpty() && port.ownedSlots(holder).containsAll(slots);
     }
 
@@ -130,7 +129,7 @@ final class BatchOpener {
      * not be rolled back.
      */
     private boolean canReceive(String shard) {
-        ShardState state = port.state().map().shard(shard).orElseThrow().state();
+        ShardState state = port.shard(shard).state();
         return state != ShardState.FORMING && state != ShardState.LOST;
     }
 

@@ -2,6 +2,7 @@ package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.migrate.MigrationPort.Result;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CopyStep;
@@ -14,7 +15,6 @@ import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.raftlog.BatchCopyStarted;
 import io.slotkeeper.core.raftlog.BatchCutOver;
-import io.slotkeeper.core.raftlog.BatchDirectionChanged;
 import io.slotkeeper.core.raftlog.BatchHandedOver;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -38,7 +38,7 @@ import java.util.function.Consumer;
  * <p>If the source no longer owns some of the slots, the batch is rolled back (WINDOW_TURNED). Any other failure
  * restarts the copy.
  */
-final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> {
+final class BulkCopyEngine extends MigrationEngine<BulkCopyEngine.Step> {
     enum Step {
         STOPPING,
         CLEARING,
@@ -90,7 +90,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
     }
 
     @Override
-    public MigrationEngine update(SlotBatch now) {
+    MigrationEngine<?> update(SlotBatch now) {
         if (now.state() != SlotBatch.State.SWITCHED) {
             return super.update(now);
         }
@@ -98,29 +98,29 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
             // Let the pending copy command on the source complete first.
             return this;
         }
-        CutoverEngine cutover = new CutoverEngine(port, limiter, rates, operation(), now);
+        CutoverEngine cutover = new CutoverEngine(port, limiter, rates, operation, now);
         cutover.onCopyComplete(finishedEpochs, copyEnd);
         return cutover;
     }
 
     @Override
-    public boolean handles(SlotBatch.State state) {
+    boolean handles(SlotBatch.State state) {
         return state.isCopy() || state == SlotBatch.State.ATOMIC;
     }
 
     @Override
-    public boolean isSettled() {
+    boolean isSettled() {
         return step == Step.SETTLED;
     }
 
     /** A copy can be rolled back, because no client is redirected to the target before the handover. */
     @Override
-    public boolean canRollBack() {
-        return batch().state() == SlotBatch.State.COPYING && !commandPending;
+    boolean canRollBack() {
+        return batch.state() == SlotBatch.State.COPYING && !commandPending;
     }
 
     @Override
-    public boolean isHandingOver() {
+    boolean isHandingOver() {
         return step == Step.FINISHING || step == Step.COMMITTING;
     }
 
@@ -133,17 +133,17 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
     void restart() {
         super.restart();
         replicas.restart();
-        limiter.release(batch().number());
+        limiter.release(batch.number());
     }
 
     @Override
     void runStep(Shard from, Shard to, boolean mayMove) {
-        switch (batch().state()) {
+        switch (batch.state()) {
             case COPYING -> copy(from, to, mayMove);
             case DISCARDING -> discard(from, to);
-            case ATOMIC -> port.propose(new BatchDirectionChanged(operation(), batch().number(), true));
+            case ATOMIC -> proposeRollback();
             case OPEN, HANDED_OVER, TAKING_BACK, SWITCHED ->
-                throw new IllegalStateException("the batch is not in a copy state: " + batch());
+                throw new IllegalStateException("the batch is not in a copy state: " + batch);
         }
     }
 
@@ -167,7 +167,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
                 send(from, to, CopyStep.STOP, limits(COMMAND_TIMEOUT_MILLIS), result -> step = Step.CLEARING);
             case CLEARING -> {
                 if (clearing || !replicas.waitIfUnprotected(from, to)) {
-                    purge(to, batch().move().slots(), source, Step.MARKING);
+                    purge(to, slots(), source, Step.MARKING);
                 }
             }
             case MARKING -> {
@@ -175,10 +175,11 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
                         && !waitIfSourceIsTakingOver(from)
                         && mayMove
                         && tryReserveImport(from, to)) {
+                    SlotStateChange importing = new SlotStateChange(SlotStateChange.Kind.IMPORTING, slots(), source);
                     sendSlotState(
                             to,
-                            SlotStateChange.Kind.IMPORTING,
-                            source,
+                            importing,
+                            COMMAND_TIMEOUT_MILLIS,
                             result -> step = result.done() ? Step.BEGINNING : step);
                 }
             }
@@ -186,7 +187,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
                 if (mayMove
                         && !waitIfSourceIsTakingOver(from)
                         && !limiter.awaitsCleanup(target)
-                        && limiter.tryReserve(batch().number(), source, target)) {
+                        && limiter.tryReserve(batch.number(), source, target)) {
                     copySlice(from, to, CopyStep.BEGIN);
                 }
             }
@@ -197,7 +198,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
             }
             case SAVING -> awaitSave(from, to, mayMove);
             case FINISHING -> finish(from, to);
-            case COMMITTING, SETTLED -> throw new IllegalStateException(step + " in " + batch());
+            case COMMITTING, SETTLED -> throw new IllegalStateException(step + " in " + batch);
         }
     }
 
@@ -215,8 +216,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
 
     private boolean importsFromAnother(Shard to) {
         return port.openSlots(to.primary()).stream()
-                .anyMatch(open -> !open.peer().equals(source)
-                        && open.slots().intersects(batch().move().slots()));
+                .anyMatch(open -> !open.peer().equals(source) && open.slots().intersects(slots()));
     }
 
     /**
@@ -224,8 +224,8 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
      * set as late as possible, because a node lists each such slot in {@code CLUSTER NODES} and {@code nodes.conf}.
      */
     private boolean tryReserveImport(Shard from, Shard to) {
-        return limiter.tryReserve(batch().number(), source, target)
-                || (limiter.mayOverlap(from, to) && limiter.tryQueue(batch().number(), target));
+        return limiter.tryReserve(batch.number(), source, target)
+                || (limiter.mayOverlap(from, to) && limiter.tryQueue(batch.number(), target));
     }
 
     private void copySlice(Shard from, Shard to, CopyStep copyStep) {
@@ -261,7 +261,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
             step = Step.FINISHING;
             finish(from, to);
         } else if (mayMove && port.now().millisSince(lastSliceNanos) >= FOLLOW_MILLIS) {
-            limiter.yieldTarget(batch().number());
+            limiter.yieldTarget(batch.number());
             copySlice(from, to, CopyStep.GO_ON);
         }
     }
@@ -305,18 +305,17 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
         MoveProblem problem = MoveProblem.KEYS_CHANGE_TOO_FAST;
         return new MigrationFailure(
                 problem,
-                problem.message("keys in slots " + batch().move().slots() + " of shard " + from.id()
-                        + " change too fast: " + symptom));
+                problem.message(
+                        "keys in slots " + slots() + " of shard " + from.id() + " change too fast: " + symptom));
     }
 
     private static MoveLimits limits(long millis) {
         return new MoveLimits(0, millis, 1, 0);
     }
 
-    private void send(
-            Shard from, Shard to, CopyStep copyStep, MoveLimits limits, Consumer<MigrationPort.Result> callback) {
+    private void send(Shard from, Shard to, CopyStep copyStep, MoveLimits limits, Consumer<Result> callback) {
         AgentCommand command = copyCommand(to, copyStep, limits);
-        sendCommand(from.primary(), from.id(), command, limits.maxMillis() + COMMAND_TIMEOUT_MILLIS, result -> {
+        sendCommand(from, command, limits.maxMillis() + COMMAND_TIMEOUT_MILLIS, result -> {
             if (result.done()) {
                 MoveStats stats = MoveStats.of(result.stats());
                 movedKeys = stats.moved();
@@ -333,12 +332,12 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
 
     private AgentCommand copyCommand(Shard to, CopyStep copyStep, MoveLimits limits) {
         return new SlotCommand.CopySlots(
-                batch().move().slots(),
+                slots(),
                 Endpoint.of(to.primary()),
                 copyStep,
                 replicas.required(to, copyStep),
                 limits,
-                MoveChecks.allowedEvictions(port, batch().move()));
+                MoveChecks.allowedEvictions(port, batch.move()));
     }
 
     /**
@@ -352,9 +351,9 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
         boolean unconfirmed =
                 ConfirmedMoves.isProtected(port, from) && (copyEnd.isEmpty() || !replicas.haveConfirmed(from, to));
         if (late || unconfirmed || !finishedEpochs.equals(epochs(from, to)) || !checkBothServing(from, to)) {
-            port.propose(new BatchCopyStarted(operation(), batch().number()));
+            port.propose(new BatchCopyStarted(operation, batch.number()));
         } else {
-            BatchHandedOver handover = new BatchHandedOver(operation(), batch().number(), movedKeys, movedBytes);
+            BatchHandedOver handover = new BatchHandedOver(operation, batch.number(), movedKeys, movedBytes);
             port.propose(copyEnd.isPresent() ? new BatchCutOver(handover, copyEnd.get()) : handover);
         }
     }
@@ -376,10 +375,8 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
                 } else if (!port.isChangingPrimary(to.id())) {
                     // Keep the keys of slots that were moved to the target outside Slotkeeper, or are being moved
                     // there.
-                    SlotSet copiedSlots = batch().move()
-                            .slots()
-                            .minus(port.ownedSlots(to.primary()))
-                            .minus(ManualMigrations.toTarget(port, batch().move()));
+                    SlotSet copiedSlots = slots().minus(port.ownedSlots(to.primary()))
+                            .minus(ManualMigrations.toTarget(port, batch.move()));
                     if (copiedSlots.isEmpty()) {
                         step = Step.SETTLED;
                         return;
@@ -397,7 +394,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
      */
     private void stop(Shard from, Shard to) {
         AgentCommand command = copyCommand(to, CopyStep.STOP, limits(COMMAND_TIMEOUT_MILLIS));
-        sendCommand(from.primary(), from.id(), command, 2 * COMMAND_TIMEOUT_MILLIS, result -> {
+        sendCommand(from, command, 2 * COMMAND_TIMEOUT_MILLIS, result -> {
             if (result.done() || MoveProblem.of(result.text()).isPresent()) {
                 step = Step.CLEARING;
             }

@@ -129,14 +129,13 @@ final class CopyEndTracker {
         pendingQueries++;
         String queriedRunId = port.runId(target.primary());
         AgentCommand query = new SlotCommand.CountKeys(SlotSet.empty());
-        port.sendCommand(
-                target.primary(), target.id(), query, AbstractMigrationEngine.COMMAND_TIMEOUT_MILLIS, result -> {
-                    pendingQueries--;
-                    HistoryFork.of(result.stats()).flatMap(this::carryOver).ifPresent(position -> {
-                        positions.push(position);
-                        confirmedRunId = Optional.of(queriedRunId).filter(process -> epoch == target.epoch());
-                    });
-                });
+        port.sendCommand(target.primary(), target.id(), query, MigrationEngine.COMMAND_TIMEOUT_MILLIS, result -> {
+            pendingQueries--;
+            HistoryFork.of(result.stats()).flatMap(this::carryOver).ifPresent(position -> {
+                positions.push(position);
+                confirmedRunId = Optional.of(queriedRunId).filter(process -> epoch == target.epoch());
+            });
+        });
     }
 
     private Optional<ReplicationPosition> carryOver(HistoryFork fork) {

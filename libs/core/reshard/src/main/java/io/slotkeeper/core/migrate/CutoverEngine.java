@@ -29,7 +29,7 @@ import java.util.OptionalLong;
  * <p>If the source's agent cannot do the cutover, or the source shard is changing its primary, the target takes the
  * slots through its own agent. All other nodes then learn the owner from the target.
  */
-final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
+final class CutoverEngine extends MigrationEngine<CutoverEngine.Step> {
     enum Step {
         SWITCHING,
         ANNOUNCING,
@@ -76,7 +76,10 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
         super(port, limiter, pace, operation, batch, Step.SWITCHING);
         this.copyEnd = new CopyEndTracker(port, operation, batch, targetShard());
         // The source's writes may be paused. No other batch may resume them before these slots are handed over.
-        forceReserveRoute();
+        limiter.forceReserve(
+                batch.number(),
+                port.shard(batch.move().from()).primary().id(),
+                targetShard().primary().id());
     }
 
     /**
@@ -90,7 +93,7 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
     }
 
     private Shard targetShard() {
-        return port.state().map().shard(batch().move().to()).orElseThrow();
+        return port.shard(batch.move().to());
     }
 
     /**
@@ -98,18 +101,18 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
      * time.
      */
     @Override
-    public MigrationEngine update(SlotBatch now) {
+    MigrationEngine<?> update(SlotBatch now) {
         copyEnd.update(targetShard());
         return super.update(now);
     }
 
     @Override
-    public boolean handles(SlotBatch.State state) {
+    boolean handles(SlotBatch.State state) {
         return state == SlotBatch.State.SWITCHED;
     }
 
     @Override
-    public boolean isSettled() {
+    boolean isSettled() {
         return step == Step.SETTLED;
     }
 
@@ -119,7 +122,7 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
     }
 
     @Override
-    public boolean isHandingOver() {
+    boolean isHandingOver() {
         return step == Step.SWITCHING && (!handedOverOnSource || commandPending);
     }
 
@@ -132,7 +135,7 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
         assignedOnTarget = false;
         cutoverFailed = false;
         reportReceived = false;
-        limiter.endCutover(batch().number());
+        limiter.endCutover(batch.number());
     }
 
     @Override
@@ -148,7 +151,7 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
             step = Step.SETTLED;
         } else if (isLost(from) && step == Step.SWITCHING && assignedOnTarget) {
             step = Step.ANNOUNCING;
-            limiter.release(batch().number());
+            limiter.release(batch.number());
         }
         switch (step) {
             case SWITCHING -> cutOver(from, to);
@@ -161,7 +164,7 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
                         && checkTargetOwnsSlots(to)) {
                     boolean complete = completeAtEpochs.equals(epochs(from, to));
                     if (complete && (!copyEnd.isLost() || restored.confirm(to))) {
-                        purgeForGood(from, batch().move().slots(), target, Step.SETTLED);
+                        purgeForGood(from, slots(), target, Step.SETTLED);
                     } else if (!complete && !copyEnd.hasPendingQuery()) {
                         restore(from, to);
                     }
@@ -187,9 +190,9 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
         if (sourceServes && isPausedForAnotherBatch(from)) {
             retrySoon("shard " + from.id() + " must first finish handing over other slots");
         } else if (sourceServes && (port.isChangingPrimary(to.id()) || !port.servesAsPrimary(to.primary()))) {
-            handOverAfterTargetWait(from, to, batch().move().slots());
+            handOverAfterTargetWait(from, to, slots());
         } else if (sourceCanCutOver && !handedOverOnSource && holdsLastCopies(from)) {
-            handOverOnSourceOnly(from, to, batch().move().slots());
+            handOverOnSourceOnly(from, to, slots());
         } else if (!assignedOnTarget && mustAwaitBusySource(from)) {
             cutoverFailed = false;
             awaitPrimary(from);
@@ -197,18 +200,17 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
             if (ensureHigherEpoch(to, from)) {
                 assignOnTargetOnly(from, to, sourceServes);
             }
-        } else if (checkBothServing(from, to) && limiter.tryBeginCutover(batch().number(), target)) {
-            limiter.forceReserve(batch().number(), source, target);
-            AgentCommand command =
-                    new SlotCommand.CutOverSlots(batch().move().slots(), Endpoint.of(to.primary()), false);
-            sendCommand(from.primary(), from.id(), command, CUTOVER_TIMEOUT_MILLIS, result -> {
+        } else if (checkBothServing(from, to) && limiter.tryBeginCutover(batch.number(), target)) {
+            limiter.forceReserve(batch.number(), source, target);
+            AgentCommand command = new SlotCommand.CutOverSlots(slots(), Endpoint.of(to.primary()), false);
+            sendCommand(from, command, CUTOVER_TIMEOUT_MILLIS, result -> {
                 cutoverFailed = !result.done();
-                limiter.endCutover(batch().number());
+                limiter.endCutover(batch.number());
                 if (result.done()) {
                     step = Step.ANNOUNCING;
-                    limiter.release(batch().number());
+                    limiter.release(batch.number());
                     if (!limiter.mayOverlap(from, to)) {
-                        limiter.beginCleanup(batch().number(), target);
+                        limiter.beginCleanup(batch.number(), target);
                     }
                 }
             });
@@ -221,7 +223,7 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
      */
     private boolean isPausedForAnotherBatch(Shard from) {
         SlotSet claimed = port.ownedSlots(from.primary());
-        return !claimed.intersects(batch().move().slots())
+        return !claimed.intersects(slots())
                 && movesInCutover()
                         .anyMatch(other -> other.from().equals(from.id()) && claimed.intersects(other.slots()));
     }
@@ -241,13 +243,12 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
      * restarted together with its agent has lost its pause.
      */
     private void assignOnTargetOnly(Shard from, Shard to, boolean sourceServes) {
-        SlotSet slots = batch().move().slots();
+        SlotSet slots = slots();
         if (sourceServes && port.ownedSlots(from.primary()).intersects(slots) && !isSourcePaused()) {
             long sentNanos = port.now().nanos();
             AgentCommand pause = new AgentCommand.PauseWrites(SlotCommand.CopySlots.PAUSE_MILLIS);
             sendCommand(
-                    from.primary(),
-                    from.id(),
+                    from,
                     pause,
                     CUTOVER_TIMEOUT_MILLIS,
                     result -> pausedNanos = result.done() ? OptionalLong.of(sentNanos) : OptionalLong.empty());
@@ -285,18 +286,12 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
      * the only remaining copies if it learned the new owner through gossip.
      */
     private boolean holdsLastCopies(Shard from) {
-        return copyEnd.isLost()
-                && port.ownedSlots(from.primary()).intersects(batch().move().slots());
+        return copyEnd.isLost() && port.ownedSlots(from.primary()).intersects(slots());
     }
 
     private void handOverOnSourceOnly(Shard from, Shard to, SlotSet slots) {
         AgentCommand command = new SlotCommand.CutOverSlots(slots, Endpoint.of(to.primary()), true);
-        sendCommand(
-                from.primary(),
-                from.id(),
-                command,
-                COMMAND_TIMEOUT_MILLIS,
-                result -> handedOverOnSource = result.done());
+        sendCommand(from, command, COMMAND_TIMEOUT_MILLIS, result -> handedOverOnSource = result.done());
     }
 
     /**
@@ -307,7 +302,7 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
         if (!checkServing(to)) {
             return false;
         }
-        SlotSet slots = batch().move().slots();
+        SlotSet slots = slots();
         if (port.ownedSlots(to.primary()).containsAll(slots)) {
             return true;
         }
@@ -317,7 +312,7 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
         markKeysLost();
         String lost = "shard " + to.id() + " no longer owns slots " + slots
                 + ", which were migrated to it; their keys are kept on the source, node " + source.abbreviated()
-                + " of shard " + batch().move().from();
+                + " of shard " + batch.move().from();
         if (!warned) {
             warned = true;
             port.warn(to.id(), "SLOTS_GIVEN_UP", "S" + lost.substring(1) + ".");
@@ -347,7 +342,7 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
     private void restore(Shard from, Shard to) {
         List<Long> epochs = epochs(from, to);
         AgentCommand command = new SlotCommand.RestoreKeys(
-                batch().move().slots(), Endpoint.of(to.primary()), MigrationLimiter.SLICE_MILLIS, copyEnd.position());
+                slots(), Endpoint.of(to.primary()), MigrationLimiter.SLICE_MILLIS, copyEnd.position());
         sendToVerifiedPrimary(from, command, stats -> {
             if (stats.remaining() == 0) {
                 completeAtEpochs = epochs;
@@ -373,7 +368,7 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
      * keys, except in slots that were reassigned to the source itself.
      */
     private void closeWithoutTarget(Shard from, Shard to) {
-        SlotSet copies = batch().move().slots().minus(from.slots());
+        SlotSet copies = slots().minus(from.slots());
         if (isLost(from) || copies.isEmpty()) {
             step = Step.SETTLED;
         } else if (port.isChangingPrimary(from.id()) || !checkServing(from)) {

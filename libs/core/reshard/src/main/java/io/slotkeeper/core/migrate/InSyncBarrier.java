@@ -17,7 +17,7 @@ final class InSyncBarrier {
     /** A member that takes longer to report is asked again. */
     private static final long REPORT_TIMEOUT_MILLIS = 500;
 
-    private final MigrationCommandSender engine;
+    private final MigrationEngine<?> engine;
     private final MigrationPort port;
     /** The members that were asked for a report in this attempt. */
     private final Set<Node> asked = new HashSet<>();
@@ -27,7 +27,7 @@ final class InSyncBarrier {
 
     private long offset;
 
-    InSyncBarrier(MigrationCommandSender engine) {
+    InSyncBarrier(MigrationEngine<?> engine) {
         this.engine = engine;
         this.port = engine.port;
     }

@@ -2,10 +2,17 @@ package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.migrate.MigrationPort.Result;
+import io.slotkeeper.core.operation.MoveObstacle;
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.KeysLeft;
+import io.slotkeeper.core.protocol.MigrationTraits;
+import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.MoveProblem;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
@@ -14,6 +21,10 @@ import io.slotkeeper.core.raftlog.BatchDirectionChanged;
 import io.slotkeeper.core.raftlog.BatchHandedOver;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Opens every slot batch, and migrates it key by key if the target already holds keys of its slots.
@@ -36,7 +47,10 @@ import java.util.Optional;
  * <p>The nodes of a shard receive no commands while the shard is changing its primary. The target is still assigned the
  * slots while the source shard changes, because the source's next primary waits to see the new owner.
  */
-final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> {
+final class KeyByKeyEngine extends MigrationEngine<KeyByKeyEngine.Step> {
+    /** Some search modules send index definitions to a node shortly after it has joined. */
+    private static final long INDEX_GRACE_MILLIS = 2000;
+
     enum Step {
         // OPEN
         LOOKING,
@@ -57,9 +71,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
         SETTLED
     }
 
-    private final BatchPreflight preflight = new BatchPreflight(this);
     private final boolean inherited;
-    private final KeyMoveSender mover;
     private final long expectedBytes;
     /**
      * Whether the target may hold the only copy of some keys: clients were redirected to it, or keys were found there.
@@ -71,6 +83,10 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
      * migrated too.
      */
     private boolean hasLateKeys;
+
+    private final long bigKeyBytes;
+    private boolean checksPassed;
+    private OptionalLong failingSinceNanos = OptionalLong.empty();
 
     /**
      * Creates the engine for one batch.
@@ -89,7 +105,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
             long expectedBytes,
             boolean inherited) {
         super(port, limiter, pace, operation, batch, firstStep(batch));
-        this.mover = new KeyMoveSender(this, bigKeyBytes, this::onSourceDrained, this::onMoveInterrupted);
+        this.bigKeyBytes = bigKeyBytes;
         this.expectedBytes = expectedBytes;
         this.inherited = inherited;
     }
@@ -104,53 +120,53 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
 
     @Override
     Step restartStep() {
-        return firstStep(batch());
+        return firstStep(batch);
     }
 
     @Override
-    public boolean finishesOnAbort() {
+    boolean finishesOnAbort() {
         return true;
     }
 
     @Override
-    public boolean handles(SlotBatch.State state) {
+    boolean handles(SlotBatch.State state) {
         return !state.isCopy() && state != SlotBatch.State.ATOMIC;
     }
 
     @Override
-    public boolean isSettled() {
+    boolean isSettled() {
         return step == Step.SETTLED;
     }
 
     /** Returns true if the source does not redirect clients to the target yet, and no key was found on the target. */
     @Override
-    public boolean canRollBack() {
-        return batch().state() == SlotBatch.State.OPEN && !inherited && !targetMayHoldKeys && !commandPending;
+    boolean canRollBack() {
+        return batch.state() == SlotBatch.State.OPEN && !inherited && !targetMayHoldKeys && !commandPending;
     }
 
     @Override
-    public boolean hasNoKeysMoved() {
-        return batch().state() == SlotBatch.State.OPEN
+    boolean hasNoKeysMoved() {
+        return batch.state() == SlotBatch.State.OPEN
                 && !targetMayHoldKeys
-                && ManualMigrations.areRuledOut(port, batch().move())
-                && (!inherited || ManualMigrations.wouldBeVisible(port, batch().move()));
+                && ManualMigrations.areRuledOut(port, batch.move())
+                && (!inherited || ManualMigrations.wouldBeVisible(port, batch.move()));
     }
 
     @Override
     void restart() {
         super.restart();
-        preflight.restart();
-        limiter.release(batch().number());
+        checksPassed = false;
+        limiter.release(batch.number());
     }
 
     @Override
     void runStep(Shard from, Shard to, boolean mayMove) {
-        switch (batch().state()) {
+        switch (batch.state()) {
             case OPEN -> open(from, to, mayMove);
             case HANDED_OVER -> close(from, to);
             case TAKING_BACK -> rollBack(from, to);
             case COPYING, SWITCHED, DISCARDING, ATOMIC ->
-                throw new IllegalStateException("the batch belongs to another engine: " + batch());
+                throw new IllegalStateException("the batch belongs to another engine: " + batch);
         }
     }
 
@@ -176,24 +192,24 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
                 setSlotState(from, SlotStateChange.Kind.MIGRATING, target, Step.MOVING);
             }
             case MOVING -> {
-                if (mayMove && !preflight.isPassed()) {
-                    preflight.checkKeyByKey(from, to);
+                if (mayMove && !mayProceed()) {
+                    check(from, to, MoveChecks::ofKeyByKey);
                 } else if (mayMove) {
-                    mover.moveKeys(from, to);
+                    moveKeys(from, to);
                 }
             }
             case DRAINED -> {
-                if (preflight.isAborting() || saveTarget(to)) {
-                    port.propose(new BatchHandedOver(operation(), batch().number(), movedKeys, movedBytes));
+                if (isAborting() || saveTarget(to)) {
+                    port.propose(new BatchHandedOver(operation, batch.number(), movedKeys, movedBytes));
                 }
             }
-            default -> throw new IllegalStateException(step + " in " + batch());
+            default -> throw new IllegalStateException(step + " in " + batch);
         }
     }
 
     private void warnIfProtected(Shard from, Shard to) {
         if (!targetMayHoldKeys && ConfirmedMoves.isProtected(port, from)) {
-            String text = "Slots " + batch().move().slots() + " may already be partly migrated to shard " + to.id()
+            String text = "Slots " + slots() + " may already be partly migrated to shard " + to.id()
                     + ", so they move key by key. A failover of that shard meanwhile can lose confirmed writes.";
             port.warn(from.id(), ConfirmedMoves.AT_RISK, text);
         }
@@ -201,8 +217,8 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
 
     /** Refreshes the source's state. The open slots in its last heartbeat may predate a previous leader's commands. */
     private void refreshSource(Shard from, Shard to) {
-        if (!preflight.isPassed() && !mayHaveBegun(from)) {
-            preflight.checkBulkTransfer(from, to);
+        if (!mayProceed() && !mayHaveBegun(from)) {
+            check(from, to, MoveChecks::ofBulkTransfer);
         } else if (checkServing(from)) {
             refreshReport(from, () -> step = Step.COUNTING);
         }
@@ -213,39 +229,38 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
      * clients, every key that arrives later is only a copy.
      */
     private void countTargetKeys(Shard from, Shard to) {
-        SlotSet elsewhere = ManualMigrations.toThirdShard(port, batch().move());
+        SlotSet elsewhere = ManualMigrations.toThirdShard(port, batch.move());
         boolean begun = targetMayHoldKeys
-                || !ManualMigrations.toTarget(port, batch().move()).isEmpty();
+                || !ManualMigrations.toTarget(port, batch.move()).isEmpty();
         if (!elsewhere.isEmpty() && begun) {
-            retrySoon(ManualMigrations.reason(batch().move(), elsewhere));
+            retrySoon(ManualMigrations.reason(batch.move(), elsewhere));
             return;
         }
         if (!elsewhere.isEmpty()) {
             // Roll back the batch. Its slots wait until the manual migration has ended.
-            port.propose(new BatchDirectionChanged(operation(), batch().number(), true));
+            proposeRollback();
             return;
         }
         if (!checkServing(to)) {
             return;
         }
-        AgentCommand command = new SlotCommand.CountKeys(batch().move().slots());
-        sendCommand(to.primary(), to.id(), command, COMMAND_TIMEOUT_MILLIS, result -> {
-            if (!result.done() || !preflight.checkMemory(result, to, expectedBytes)) {
+        AgentCommand command = new SlotCommand.CountKeys(slots());
+        sendCommand(to, command, COMMAND_TIMEOUT_MILLIS, result -> {
+            if (!result.done() || !checkMemory(result, to)) {
                 return;
             }
             boolean empty = result.stats().getOrDefault(SlotCommand.CountKeys.KEYS, 1L) == 0;
-            if (empty && !mayHaveBegun(from) && !preflight.isPassed()) {
+            if (empty && !mayHaveBegun(from) && !mayProceed()) {
                 step = Step.LOOKING;
             } else if (empty && !mayHaveBegun(from)) {
-                port.propose(new BatchCopyStarted(operation(), batch().number()));
+                port.propose(new BatchCopyStarted(operation, batch.number()));
             } else if (mustAskAboutStrayKeys(from)) {
-                MoveProblem problem = MoveProblem.MOVED_BY_HAND;
+
                 String text = "shard " + to.id() + " holds stray keys of slots "
-                        + batch().move().slots()
+                        + slots()
                         + ", and moving the others key by key would not protect confirmed writes; redis-cli finds such keys with"
                         + " --cluster-search-multiple-owners";
-                failure = Optional.of(new MigrationFailure(problem, problem.message(text)));
-                retryAfter(PROBLEM_RETRY_MILLIS);
+                fail(MoveProblem.MOVED_BY_HAND, text);
             } else {
                 step = Step.MARKING_TARGET;
             }
@@ -254,7 +269,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
 
     /** Returns whether the operator must explain keys on the target that no known migration has put there. */
     private boolean mustAskAboutStrayKeys(Shard from) {
-        return ConfirmedMoves.isProtected(port, from) && !inherited && !mayHaveBegun(from) && !preflight.isAborting();
+        return ConfirmedMoves.isProtected(port, from) && !inherited && !mayHaveBegun(from) && !isAborting();
     }
 
     /**
@@ -263,10 +278,74 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
      */
     private boolean mayHaveBegun(Shard from) {
         return targetMayHoldKeys
-                || port.wasStartedManually(batch().move())
+                || port.wasStartedManually(batch.move())
                 || port.openSlots(from.primary()).stream()
                         .filter(open -> open.direction() == OpenSlotGroup.Direction.MIGRATING)
-                        .anyMatch(open -> batch().move().slots().intersects(open.slots()));
+                        .anyMatch(open -> slots().intersects(open.slots()));
+    }
+
+    /** An aborting operation skips the checks, because it has to complete its open batches. */
+    private boolean mayProceed() {
+        return checksPassed || isAborting();
+    }
+
+    private boolean isAborting() {
+        return port.state()
+                .operations()
+                .find(operation)
+                .map(Operation::state)
+                .equals(Optional.of(OperationState.ABORTING));
+    }
+    /** Queries both primaries before any engine migrates keys. A failed check pauses the operation. */
+    private void check(Shard from, Shard to, Function<MoveChecks, Stream<MoveObstacle>> obstacles) {
+        queryTraits(
+                from,
+                first -> queryTraits(
+                        to,
+                        second -> onChecked(obstacles
+                                .apply(new MoveChecks(port, batch.move(), first, second))
+                                .findFirst())));
+    }
+
+    private void queryTraits(Shard shard, Consumer<Optional<MigrationTraits>> callback) {
+        if (checkServing(shard)) {
+            sendCommand(shard, new SlotCommand.CountKeys(SlotSet.empty()), COMMAND_TIMEOUT_MILLIS, result -> {
+                if (result.done()) {
+                    callback.accept(MigrationTraits.of(result.stats()));
+                }
+            });
+        }
+    }
+
+    private void onChecked(Optional<MoveObstacle> obstacle) {
+        checksPassed = obstacle.isEmpty();
+        if (checksPassed) {
+            failingSinceNanos = OptionalLong.empty();
+            return;
+        }
+        long since = failingSinceNanos.orElse(port.now().nanos());
+        failingSinceNanos = OptionalLong.of(since);
+        MoveProblem problem = MoveProblem.valueOf(obstacle.get().code());
+        waitReason = obstacle.get().text();
+        if (problem != MoveProblem.INDEXES_MISSING || port.now().millisSince(since) >= INDEX_GRACE_MILLIS) {
+            fail(problem, waitReason);
+        } else {
+            retryAfter(PROBLEM_RETRY_MILLIS);
+        }
+    }
+    /** Returns whether the target has enough free memory for the batch. Without it, the target would evict keys or reject writes. */
+    private boolean checkMemory(Result reply, Shard to) {
+        OptionalLong left = PlanEstimator.memoryLeft(reply);
+        boolean mayEvict = MoveChecks.allowedEvictions(port, batch.move())
+                .equals(Optional.of(SlotCommand.CopySlots.Evictions.SOURCE_AND_TARGET));
+        if (mayEvict || left.isEmpty() || left.getAsLong() >= expectedBytes) {
+            return true;
+        }
+        fail(
+                MoveProblem.TARGET_OUT_OF_MEMORY,
+                "the next " + slots().size() + " slots need about " + expectedBytes + " bytes, but shard " + to.id()
+                        + " has only " + left.getAsLong() + " bytes free");
+        return false;
     }
 
     private void close(Shard from, Shard to) {
@@ -286,7 +365,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
             }
             case ASSIGNING_ON_SOURCE -> {
                 if (hasLateKeys) {
-                    mover.moveKeys(from, to);
+                    moveKeys(from, to);
                 } else {
                     setSlotState(from, SlotStateChange.Kind.NODE, target, Step.ANNOUNCING);
                 }
@@ -302,8 +381,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
             step = Step.SETTLED;
             return;
         }
-        SlotStateChange stable =
-                new SlotStateChange(SlotStateChange.Kind.STABLE, batch().move().slots(), source);
+        SlotStateChange stable = new SlotStateChange(SlotStateChange.Kind.STABLE, slots(), source);
         sendSlotState(from, stable, COMMAND_TIMEOUT_MILLIS, closed -> step = closed.done() ? Step.SETTLED : step);
     }
 
@@ -319,10 +397,10 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
         }
         Shard shard = step == Step.CLOSING_SOURCE ? from : to;
         Step next = step == Step.CLOSING_SOURCE ? Step.CLOSING_TARGET : Step.CLOSED;
-        SlotSet openSlots = batch().move().slots();
+        SlotSet openSlots = slots();
         if (step == Step.CLOSING_SOURCE) {
             // Leave slots alone that are being migrated manually to a third shard.
-            openSlots = openSlots.minus(ManualMigrations.toThirdShard(port, batch().move()));
+            openSlots = openSlots.minus(ManualMigrations.toThirdShard(port, batch.move()));
         }
         if (isLost(shard) || openSlots.isEmpty()) {
             step = next;
@@ -332,7 +410,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
     }
 
     private void setSlotState(Shard shard, SlotStateChange.Kind kind, NodeId other, Step next) {
-        setSlotState(shard, new SlotStateChange(kind, batch().move().slots(), other), next);
+        setSlotState(shard, new SlotStateChange(kind, slots(), other), next);
     }
 
     private void setSlotState(Shard shard, SlotStateChange stateChange, Step next) {
@@ -347,25 +425,58 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
 
     private void onKeysFound() {
         targetMayHoldKeys = true;
-        if (batch().state() == SlotBatch.State.TAKING_BACK && isEitherShardLost()) {
+        if (batch.state() == SlotBatch.State.TAKING_BACK && isEitherShardLost()) {
             // One of the two shards is lost, so the keys cannot be migrated in either direction.
             step = Step.SETTLED;
-        } else if (batch().state() == SlotBatch.State.TAKING_BACK) {
-            port.propose(new BatchDirectionChanged(operation(), batch().number(), false));
+        } else if (batch.state() == SlotBatch.State.TAKING_BACK) {
+            port.propose(new BatchDirectionChanged(operation, batch.number(), false));
         } else {
             hasLateKeys = true;
         }
     }
 
-    private void onSourceDrained() {
-        hasLateKeys = false;
-        step = batch().state() == SlotBatch.State.OPEN ? Step.DRAINED : step;
-    }
-
-    private void onMoveInterrupted() {
-        if (batch().state() == SlotBatch.State.OPEN) {
-            // Set the slot states again: a node drops them when it forgets its peer, even briefly.
-            step = Step.MARKING_TARGET;
+    /** Sends the next command that migrates keys, if both primaries are serving and the limits allow it. */
+    private void moveKeys(Shard from, Shard to) {
+        if (!checkBothServing(from, to)) {
+            return;
         }
+        int number = batch.number();
+        if (!limiter.tryReserve(number, source, target)) {
+            return;
+        }
+        Optional<MoveLimits> limits = limiter.tryAcquire(bigKeyBytes);
+        if (limits.isEmpty()) {
+            limiter.release(number);
+            return;
+        }
+        commandPending = true;
+        NodeId sourceAtSend = source;
+        NodeId targetAtSend = target;
+        long begun = port.now().nanos();
+        AgentCommand command = new SlotCommand.MoveKeys(slots(), port.importEndpoint(to.primary()), limits.get());
+        long millis = limits.get().maxMillis()
+                + (bigKeyBytes > 0 ? MoveLimits.BIG_KEY_TIMEOUT_MILLIS : COMMAND_TIMEOUT_MILLIS);
+        port.sendCommand(from.primary(), from.id(), command, millis, result -> {
+            commandPending = false;
+            MoveStats stats = MoveStats.of(result.stats());
+            limiter.release(number);
+            limiter.refundUnused(limits.get(), stats.moved());
+            rates.onKeysMoved(from.id(), stats.moved(), port.now().nanos() - begun);
+            movedKeys += stats.moved();
+            movedBytes += stats.bytes();
+            boolean samePrimaries = sourceAtSend.equals(source) && targetAtSend.equals(target);
+            if (result.done() && stats.remaining() == 0 && samePrimaries) {
+                hasLateKeys = false;
+                step = batch.state() == SlotBatch.State.OPEN ? Step.DRAINED : step;
+                waitReason = "";
+            } else if (!result.done()) {
+                failure = MigrationFailure.of(from.primary(), true, result.text());
+                retrySoon(from.primary().address() + ": " + result.text());
+                if (samePrimaries && failure.isEmpty() && batch.state() == SlotBatch.State.OPEN) {
+                    // Set the slot states again: a node drops them when it forgets its peer, even briefly.
+                    step = Step.MARKING_TARGET;
+                }
+            }
+        });
     }
 }

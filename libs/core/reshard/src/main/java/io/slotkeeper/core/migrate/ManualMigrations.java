@@ -63,7 +63,7 @@ final class ManualMigrations {
     }
 
     private static Node primary(MigrationPort port, String shard) {
-        return port.state().map().shard(shard).orElseThrow().primary();
+        return port.shard(shard).primary();
     }
 
     private static SlotSet migratingSlots(MigrationPort port, SlotMove move, Predicate<String> isPeerShard) {

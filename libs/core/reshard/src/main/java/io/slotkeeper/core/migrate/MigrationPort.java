@@ -25,6 +25,11 @@ public interface MigrationPort {
     /** Returns the replicated state. */
     ClusterState state();
 
+    /** Returns a shard that an unfinished operation refers to, and that is therefore in the slot map. */
+    default Shard shard(String id) {
+        return state().map().shard(id).orElseThrow();
+    }
+
     Moment now();
 
     /** Returns whether the node responds to its agent and is a primary. */

@@ -63,17 +63,8 @@ public final class Migrations implements MigrationPort {
         }
     }
 
-    public long keysInOpenBatches() {
-        return migrator.keysInOpenBatches();
-    }
-
-    public long bytesInOpenBatches() {
-        return migrator.bytesInOpenBatches();
-    }
-
-    /** Returns what the current operation is waiting for. Only the leader knows this. */
-    public Optional<String> waitReason() {
-        return migrator.waitReason();
+    public Migrator migrator() {
+        return migrator;
     }
 
     @Override

@@ -1,13 +1,11 @@
 package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.loop.ActiveMigrations;
-import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.raftlog.BatchDirectionChanged;
 import io.slotkeeper.core.raftlog.BatchesClosed;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
@@ -35,9 +33,9 @@ public final class Migrator implements ActiveMigrations {
     private final MigrationPort port;
     private final MigrationOptions options;
     private final OperationLifecycle lifecycle;
-    private final Map<Integer, MigrationEngine> engines = new TreeMap<>();
+    private final Map<Integer, MigrationEngine<?>> engines = new TreeMap<>();
     /** The engines of ended batches that still have a pending command. */
-    private final List<MigrationEngine> endedEngines = new ArrayList<>();
+    private final List<MigrationEngine<?>> endedEngines = new ArrayList<>();
 
     private MigrationLimiter limiter;
     private MigrationRates rates;
@@ -107,10 +105,9 @@ public final class Migrator implements ActiveMigrations {
 
     /** An operation on a group migrates no slots, so several can run at once. */
     private void advanceInGroup(Operation operation) {
-        if (operation.state() == OperationState.ABORTING) {
-            lifecycle.endWhenFinished(operation, OperationState.ABORTED, "OPERATION_ABORTED");
-        } else if (operation.state() == OperationState.RUNNING && !lifecycle.abortIfJoinFailed(operation)) {
-            lifecycle.endWhenFinished(operation, OperationState.DONE, "OPERATION_DONE");
+        if (operation.state() == OperationState.ABORTING
+                || (operation.state() == OperationState.RUNNING && !lifecycle.abortIfJoinFailed(operation))) {
+            lifecycle.endWhenFinished(operation);
         }
     }
 
@@ -135,48 +132,44 @@ public final class Migrator implements ActiveMigrations {
                     return;
                 }
                 opener.openMore(operation);
-                endWhenSaved(operation, OperationState.DONE, "OPERATION_DONE");
+                endWhenSaved(operation);
             }
             case ABORTING -> {
                 opener.resetWait();
-                rollBackWherePossible(operation);
-                endWhenSaved(operation, OperationState.ABORTED, "OPERATION_ABORTED");
+                rollBackWherePossible();
+                endWhenSaved(operation);
             }
             case PAUSED -> {
                 opener.resetWait();
                 if (limiter.isThrottled() || hasProblem(operation)) {
                     // Otherwise the batches could run for minutes, or wait for days while their copied keys go stale.
-                    rollBackWherePossible(operation);
+                    rollBackWherePossible();
                 }
             }
             case QUEUED, DONE, ABORTED -> {}
         }
     }
 
-    private void endWhenSaved(Operation operation, OperationState state, String code) {
+    private void endWhenSaved(Operation operation) {
         if (operation.journal().isFinished() && finalSaves.advance(operation)) {
-            lifecycle.endWhenFinished(operation, state, code);
+            lifecycle.endWhenFinished(operation);
         }
     }
 
     private void syncWithJournal(Operation operation, boolean inherited) {
-        List<MigrationEngine> ended = engines.values().stream()
-                .filter(engine -> operation
-                        .journal()
-                        .batch(engine.batch().number())
-                        .filter(batch -> engine.handles(batch.state()))
-                        .isEmpty())
+        List<MigrationEngine<?>> ended = engines.values().stream()
+                .filter(engine -> !operation.journal().hasBatch(engine.batch.number(), engine::handles))
                 .toList();
-        for (MigrationEngine engine : ended) {
-            engines.remove(engine.batch().number());
-            limiter.release(engine.batch().number());
+        for (MigrationEngine<?> engine : ended) {
+            engines.remove(engine.batch.number());
+            limiter.release(engine.batch.number());
             endedEngines.add(engine);
         }
-        endedEngines.removeIf(engine -> !engine.hasPendingCommand());
+        endedEngines.removeIf(engine -> !engine.commandPending);
         for (SlotBatch batch : operation.journal().batches()) {
             if (engines.containsKey(batch.number())
                     || !hasPendingCommandFor(batch.move().slots())) {
-                MigrationEngine engine =
+                MigrationEngine<?> engine =
                         engines.computeIfAbsent(batch.number(), n -> newEngine(operation, batch, inherited));
                 engines.put(batch.number(), engine.update(batch));
             }
@@ -188,11 +181,10 @@ public final class Migrator implements ActiveMigrations {
      * batch number, and a command for the old batch could delete the new batch's keys.
      */
     private boolean hasPendingCommandFor(SlotSet slots) {
-        return endedEngines.stream()
-                .anyMatch(engine -> engine.batch().move().slots().intersects(slots));
+        return endedEngines.stream().anyMatch(engine -> engine.slots().intersects(slots));
     }
 
-    private MigrationEngine newEngine(Operation operation, SlotBatch batch, boolean inherited) {
+    private MigrationEngine<?> newEngine(Operation operation, SlotBatch batch, boolean inherited) {
         return switch (batch.state()) {
             case COPYING, DISCARDING, ATOMIC -> new BulkCopyEngine(port, limiter, rates, operation.id(), batch);
             case SWITCHED -> new CutoverEngine(port, limiter, rates, operation.id(), batch);
@@ -213,7 +205,7 @@ public final class Migrator implements ActiveMigrations {
      * Returns whether the engine may move keys. An abort stops a copy at once, but has to complete a key-by-key
      * migration.
      */
-    private static boolean mayMove(Operation operation, MigrationEngine engine) {
+    private static boolean mayMove(Operation operation, MigrationEngine<?> engine) {
         return switch (operation.state()) {
             case PAUSED -> !hasProblem(operation);
             case ABORTING -> engine.finishesOnAbort();
@@ -233,33 +225,27 @@ public final class Migrator implements ActiveMigrations {
             engines.values().forEach(MigrationEngine::takeFailure);
             return;
         }
-        for (MigrationEngine engine : engines.values()) {
+        for (MigrationEngine<?> engine : engines.values()) {
             Optional<MigrationFailure> failure = engine.takeFailure();
             if (failure.isPresent()) {
                 MoveProblem problem = failure.get().problem();
+                String route = " (while migrating from "
+                        + port.shard(engine.batch.move().from()).primary().address() + " to "
+                        + port.shard(engine.batch.move().to()).primary().address() + ")";
                 lifecycle.change(
                         operation,
                         OperationState.PAUSED,
                         problem.name(),
-                        problem.withRemedy(failure.get().text() + " ("
-                                + routeText(engine.batch().move()) + ")"));
+                        problem.withRemedy(failure.get().text() + route));
                 return;
             }
         }
     }
 
-    private String routeText(SlotMove move) {
-        return "while migrating from " + address(move.from()) + " to " + address(move.to());
-    }
-
-    private String address(String shard) {
-        return port.state().map().shard(shard).orElseThrow().primary().address();
-    }
-
     private void closeSettled(Operation operation) {
         List<Integer> settled = engines.values().stream()
                 .filter(MigrationEngine::isSettled)
-                .map(engine -> engine.batch().number())
+                .map(engine -> engine.batch.number())
                 .filter(number -> !port.isProposing(operation.id(), number))
                 .toList();
         if (!settled.isEmpty()) {
@@ -267,11 +253,8 @@ public final class Migrator implements ActiveMigrations {
         }
     }
 
-    private void rollBackWherePossible(Operation operation) {
-        engines.values().stream()
-                .filter(MigrationEngine::canRollBack)
-                .forEach(engine -> port.propose(
-                        new BatchDirectionChanged(operation.id(), engine.batch().number(), true)));
+    private void rollBackWherePossible() {
+        engines.values().stream().filter(MigrationEngine::canRollBack).forEach(MigrationEngine::proposeRollback);
     }
 
     /**
@@ -286,8 +269,8 @@ public final class Migrator implements ActiveMigrations {
     @Override
     public SlotSet slotsWithNoKeysMoved() {
         SlotSet slots = SlotSet.empty();
-        for (MigrationEngine engine : engines.values()) {
-            slots = engine.hasNoKeysMoved() ? slots.union(engine.batch().move().slots()) : slots;
+        for (MigrationEngine<?> engine : engines.values()) {
+            slots = engine.hasNoKeysMoved() ? slots.union(engine.slots()) : slots;
         }
         return slots;
     }
@@ -296,30 +279,30 @@ public final class Migrator implements ActiveMigrations {
     public boolean isInCutover(String shard) {
         return engines.values().stream()
                 .filter(MigrationEngine::isHandingOver)
-                .map(engine -> engine.batch().move())
+                .map(engine -> engine.batch.move())
                 .anyMatch(move -> move.from().equals(shard) || move.to().equals(shard));
     }
 
     /** Returns the number of keys that this leader has seen migrate in batches that are still open. */
     public long keysInOpenBatches() {
         return engines.values().stream()
-                .filter(engine -> engine.batch().isOpen())
-                .mapToLong(MigrationEngine::movedKeys)
+                .filter(engine -> engine.batch.isOpen())
+                .mapToLong(engine -> engine.movedKeys)
                 .sum();
     }
 
     /** Returns the memory use in bytes of the keys that {@link #keysInOpenBatches()} counts. */
     public long bytesInOpenBatches() {
         return engines.values().stream()
-                .filter(engine -> engine.batch().isOpen())
-                .mapToLong(MigrationEngine::movedBytes)
+                .filter(engine -> engine.batch.isOpen())
+                .mapToLong(engine -> engine.movedBytes)
                 .sum();
     }
 
     /** Returns what the current operation is waiting for, as one clause; empty if nothing blocks it. */
     public Optional<String> waitReason() {
         return Stream.concat(
-                        engines.values().stream().map(MigrationEngine::waitReason),
+                        engines.values().stream().map(engine -> engine.waitReason),
                         Stream.of(estimator.waitReason(), opener.waitReason(), finalSaves.waitReason()))
                 .filter(text -> !text.isEmpty())
                 .findFirst()

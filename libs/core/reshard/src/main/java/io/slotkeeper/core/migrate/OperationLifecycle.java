@@ -19,15 +19,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Starts, replans and ends operations. */
-final class OperationLifecycle {
+record OperationLifecycle(MigrationPort port) {
     /** The reason code of an operation that ends because it can no longer be planned. */
     private static final String OUTDATED = "PLAN_OUTDATED";
-
-    private final MigrationPort port;
-
-    OperationLifecycle(MigrationPort port) {
-        this.port = port;
-    }
 
     /**
      * Starts a queued operation. Its plan is recomputed first, because earlier operations may have changed the slot
@@ -75,10 +69,14 @@ final class OperationLifecycle {
         }
     }
 
-    void endWhenFinished(Operation operation, OperationState state, String code) {
+    /** Ends a running or aborting operation that has no slots left to migrate. */
+    void endWhenFinished(Operation operation) {
         if (!operation.journal().isFinished()) {
             return;
         }
+        OperationState state =
+                operation.state() == OperationState.ABORTING ? OperationState.ABORTED : OperationState.DONE;
+        String code = state == OperationState.ABORTED ? "OPERATION_ABORTED" : "OPERATION_DONE";
         Optional<Shard> shardToRemove = shardToRemove(operation);
         if (shardToRemove.isEmpty() && state == OperationState.DONE && keepsSlots(operation)) {
             continueRemoval(operation);
@@ -199,14 +197,8 @@ final class OperationLifecycle {
     }
 
     private boolean isAddedShardActive(Operation operation) {
-        return operation
-                .plan()
-                .added()
-                .map(added -> port.state()
-                        .map()
-                        .shard(added.id())
-                        .filter(s -> s.state() == ShardState.ACTIVE)
-                        .isPresent())
-                .orElse(true);
+        return operation.plan().added().stream()
+                .allMatch(added ->
+                        port.state().map().shard(added.id()).map(Shard::state).equals(Optional.of(ShardState.ACTIVE)));
     }
 }

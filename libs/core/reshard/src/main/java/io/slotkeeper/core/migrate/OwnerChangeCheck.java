@@ -29,18 +29,12 @@ import java.util.stream.Stream;
  * the source or target needs a higher config epoch     see {@link ClaimTable}
  * </pre>
  */
-final class OwnerChangeCheck {
+record OwnerChangeCheck(LoopContext context) {
     /**
      * How long a new leader waits for the claim of a silent node. The previous leader may have had no time to exceed
      * that claim's config epoch.
      */
     private static final long UNKNOWN_CLAIM_MILLIS = 60_000;
-
-    private final LoopContext context;
-
-    OwnerChangeCheck(LoopContext context) {
-        this.context = context;
-    }
 
     /** Returns why the slots must not change their owner yet, as one clause; empty if they may. */
     Optional<String> obstacle(SlotMove move, Shard from, Shard to) {

@@ -3,58 +3,42 @@ package io.slotkeeper.core.migrate;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.operation.BigKeyPolicy;
 import io.slotkeeper.core.operation.MoveObstacle;
 import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.MigrationTraits;
+import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.request.OperationResult;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * Estimates the keys and memory in the slots of a plan, without migrating them. Each control loop has its own instance.
  */
-public final class PlanEstimator {
+public record PlanEstimator(MigrationPort port) {
     /** The timeout of the scan. Slots that take longer stay unknown, because the operator is waiting for the reply. */
     public static final long TIMEOUT_MILLIS = 6000;
 
-    private final MigrationPort port;
-
-    public PlanEstimator(MigrationPort port) {
-        this.port = port;
-    }
-
     /**
-     * The estimates for the migrations of a plan, in plan order.
+     * Queries all source and target shards in parallel, and builds the result of a dry run.
      *
-     * @param slotStats the key stats of the slots; empty if no node replied in time
-     * @param memoryLeft the free memory of the target shard in bytes; empty if it has no limit or did not reply
-     * @param obstacles anything else that would stop the operation, each with a full sentence
+     * @param callback receives the result exactly once, unless leadership is lost first
      */
-    public record Estimates(
-            List<Optional<ScanStats>> slotStats, List<OptionalLong> memoryLeft, List<MoveObstacle> obstacles) {
-        public Estimates {
-            slotStats = List.copyOf(slotStats);
-            memoryLeft = List.copyOf(memoryLeft);
-            obstacles = List.copyOf(obstacles);
-        }
-    }
-
-    /**
-     * Queries all source and target shards in parallel.
-     *
-     * @param callback receives the estimates exactly once, unless leadership is lost first
-     */
-    public void estimate(OperationPlan plan, MoveSettings settings, Consumer<Estimates> callback) {
+    public void estimate(OperationPlan plan, MoveSettings settings, Consumer<OperationResult.Planned> callback) {
         List<SlotMove> moves = plan.moves();
         List<String> shards = moves.stream()
                 .flatMap(move -> Stream.of(move.from(), move.to()))
@@ -65,12 +49,7 @@ public final class PlanEstimator {
         int[] pendingReplies = {moves.size() + shards.size() + 1};
         Runnable onReply = () -> {
             if (--pendingReplies[0] == 0) {
-                callback.accept(new Estimates(
-                        slotStats,
-                        moves.stream()
-                                .map(move -> memoryLeft(reports.get(move.to())))
-                                .toList(),
-                        new DryRunChecks(port, settings, reports).obstacles(moves, slotStats)));
+                callback.accept(result(plan, settings, slotStats, reports));
             }
         };
         for (int i = 0; i < moves.size(); i++) {
@@ -87,9 +66,46 @@ public final class PlanEstimator {
         onReply.run();
     }
 
-    /** Measures every slot of a shard; see {@link ShardMeasurement}. */
-    public void measure(Shard shard, Consumer<ShardMeasurement> callback) {
-        ShardMeasurement.start(port, shard, callback);
+    /** Predicts where the operation would pause or abort. The target's memory is checked separately, from the size estimates. */
+    private OperationResult.Planned result(
+            OperationPlan plan,
+            MoveSettings settings,
+            List<Optional<ScanStats>> slotStats,
+            Map<String, MigrationPort.Result> reports) {
+        Set<MoveObstacle> obstacles = new LinkedHashSet<>();
+        List<OptionalLong> memoryLeft = new ArrayList<>();
+        for (int i = 0; i < plan.moves().size(); i++) {
+            SlotMove move = plan.moves().get(i);
+            memoryLeft.add(memoryLeft(reports.get(move.to())));
+            if (move.to().isEmpty()) {
+                // A request that only estimates slot sizes has no target.
+                continue;
+            }
+            Optional<MigrationTraits> source =
+                    MigrationTraits.of(reports.get(move.from()).stats());
+            Optional<MigrationTraits> target =
+                    MigrationTraits.of(reports.get(move.to()).stats());
+            new MoveChecks(port, move, source, target)
+                    .all()
+                    .forEach(found -> obstacles.add(prediction("pause", found.code(), found.shard(), found.text())));
+            SlotSet big = slotStats.get(i).map(ScanStats::bigSlots).orElse(SlotSet.empty());
+            if (!big.isEmpty() && settings.bigKeys() == BigKeyPolicy.ABORT) {
+                String cause = "slots " + big + " of shard " + move.from() + " hold big keys";
+                obstacles.add(prediction("abort", "BIG_KEY", move.from(), cause));
+            }
+            SlotSet open = ManualMigrations.toThirdShard(port, move);
+            if (!open.isEmpty()) {
+                String cause = ManualMigrations.reason(move, open);
+                obstacles.add(prediction("wait", MoveProblem.MOVED_BY_HAND.name(), move.from(), cause));
+            }
+            ConfirmedMoves.refusal(port, move)
+                    .ifPresent(cause -> obstacles.add(prediction("abort", ConfirmedMoves.AT_RISK, move.to(), cause)));
+        }
+        return new OperationResult.Planned(plan, slotStats, memoryLeft, List.copyOf(obstacles), Optional.empty());
+    }
+
+    private static MoveObstacle prediction(String verb, String code, String shard, String cause) {
+        return new MoveObstacle(code, shard, "The operation would " + verb + " (" + code + "): " + cause + ".");
     }
 
     /** Queries the primary of a shard, or the future primary of a shard that the plan adds. */
@@ -114,7 +130,7 @@ public final class PlanEstimator {
     }
 
     private void estimate(SlotMove move, long bigKeyBytes, Consumer<Optional<ScanStats>> callback) {
-        Shard source = port.state().map().shard(move.from()).orElseThrow();
+        Shard source = port.shard(move.from());
         Optional<Node> node = nodeToScan(port, source);
         if (node.isEmpty()) {
             callback.accept(Optional.empty());

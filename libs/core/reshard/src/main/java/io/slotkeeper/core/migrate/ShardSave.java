@@ -111,7 +111,7 @@ final class ShardSave {
         if (failure.isPresent() || port.now().nanos() - retryAtNanos < 0 || !awaitingReply.add(node)) {
             return;
         }
-        port.sendCommand(node, shard.id(), command, MigrationCommandSender.COMMAND_TIMEOUT_MILLIS, reply -> {
+        port.sendCommand(node, shard.id(), command, MigrationEngine.COMMAND_TIMEOUT_MILLIS, reply -> {
             awaitingReply.remove(node);
             if (reply.done()) {
                 onDone.accept(reply);

@@ -125,12 +125,11 @@ final class SlotSizeEstimator {
 
     /** Returns whether a target has persistence; empty while its nodes are being asked. */
     Optional<Boolean> savesEachBatch(String target) {
-        return targets.computeIfAbsent(target, id -> new ShardSave(port))
-                .isNeeded(port.state().map().shard(target).orElseThrow());
+        return targets.computeIfAbsent(target, id -> new ShardSave(port)).isNeeded(port.shard(target));
     }
 
     private void startScan(String pair, SlotMove move, SlotSet slots, long bigKeyBytes) {
-        Shard source = port.state().map().shard(move.from()).orElseThrow();
+        Shard source = port.shard(move.from());
         Optional<Node> node = PlanEstimator.nodeToScan(port, source);
         scans.put(pair, new Scan(slots, false, 0, 0, 0));
         waitReason = node.isEmpty() ? "no node of shard " + source.id() + " responds" : "";

@@ -22,7 +22,7 @@ final class TargetReplicas {
     /** How long to wait for a target replica that is down. A restarted replica is back within this time. */
     private static final long REPLICA_WAIT_MILLIS = 10_000;
 
-    private final AbstractMigrationEngine<?> engine;
+    private final MigrationEngine<?> engine;
     private final MigrationPort port;
     /** It also covers the deletion of earlier copies, which the {@code WAIT} of a copy without keys does not. */
     private final InSyncBarrier barrier;
@@ -32,7 +32,7 @@ final class TargetReplicas {
 
     private record Confirmation(String runId, int acks) {}
 
-    TargetReplicas(AbstractMigrationEngine<?> engine) {
+    TargetReplicas(MigrationEngine<?> engine) {
         this.engine = engine;
         this.port = engine.port;
         this.barrier = new InSyncBarrier(engine);
@@ -69,7 +69,7 @@ final class TargetReplicas {
     int required(Shard to, CopyStep step) {
         if (step != CopyStep.FINISH) {
             // The barrier lets an in-sync set catch up, and unlike the agent it can report the reason for the wait.
-            boolean hasBarrier = ConfirmedMoves.isProtected(port, engine.batch().move());
+            boolean hasBarrier = ConfirmedMoves.isProtected(port, engine.batch.move());
             return !hasBarrier && port.hasReplicaKeepingUp(to.primary()) ? 1 : 0;
         }
         return requested.map(Confirmation::acks).orElse(hasReplicaUp(to) ? 1 : 0);
@@ -121,7 +121,7 @@ final class TargetReplicas {
 
     private void waitFor(String reason) {
         engine.waitReason = reason;
-        engine.retryAfter(AbstractMigrationEngine.PROBLEM_RETRY_MILLIS);
+        engine.retryAfter(MigrationEngine.PROBLEM_RETRY_MILLIS);
     }
 
     private boolean hasReplicaUp(Shard shard) {

@@ -1,15 +1,18 @@
 package io.slotkeeper.core.reshard;
 
 import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.map.Names;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.membership.Formation;
+import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.membership.LastCopyCheck;
 import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.observation.NodeNames;
 import io.slotkeeper.core.observation.NotManaging;
+import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.plan.ReplicaPlacement;
 import io.slotkeeper.core.request.OperationRequest;
@@ -17,6 +20,7 @@ import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -26,9 +30,11 @@ final class NodePlanner {
     private final ClusterModel context;
     private final NodeNames names;
     private final SpareNodes spares;
+    private final GroupMembership groups;
 
     NodePlanner(ClusterModel context) {
         this.context = context;
+        this.groups = new GroupMembership(context);
         this.names = new NodeNames(context);
         this.spares = SpareNodes.forReplicas(context);
     }
@@ -45,8 +51,7 @@ final class NodePlanner {
 
     private OperationPlan addReplica(OperationRequest.Start start) {
         if (context.state().map().isStandalone()) {
-            return new GroupReplicaPlanner(context)
-                    .plan(Optional.of(start.shard()).filter(id -> !id.isEmpty()).map(this::shard), start.nodes());
+            return addToGroup(start);
         }
         List<Node> given = start.nodes().isEmpty() ? spares.available() : spares.named(start.nodes());
         Shard shard = start.shard().isEmpty()
@@ -55,9 +60,36 @@ final class NodePlanner {
                                 RefusalCode.CLUSTER_NOT_FORMED,
                                 "no shard is active yet; wait until a shard is active, then add the replica"))
                 : shard(start.shard());
-        List<Node> nodes = start.nodes().isEmpty() ? List.of(bestSpare(shard, given)) : given;
-        String verb = nodes.size() == 1 ? " a replica of shard " : " replicas of shard ";
-        return OperationPlan.ofNodes(start.kind(), shard.id(), "make " + names(nodes) + verb + shard.id() + ".", nodes);
+        return addition(shard, start.nodes().isEmpty() ? List.of(bestSpare(shard, given)) : given);
+    }
+
+    /** Plans to make the nodes replicas of a shard or group, without any check. */
+    static OperationPlan addition(Shard shard, List<Node> nodes) {
+        String role = nodes.size() == 1 ? " a replica of " : " replicas of ";
+        String text = "make " + Names.labels(nodes) + role + ShardNames.of(shard) + ".";
+        return OperationPlan.ofNodes(OperationKind.ADD_REPLICA, shard.id(), text, nodes);
+    }
+
+    /** A node can join only the group that its agent names. */
+    private OperationPlan addToGroup(OperationRequest.Start start) {
+        Optional<Shard> requested =
+                Optional.of(start.shard()).filter(id -> !id.isEmpty()).map(this::shard);
+        List<Node> nodes = start.nodes().isEmpty() ? List.of(anySpare(requested)) : spares.named(start.nodes());
+        Shard group = requested.or(() -> groups.namedBy(nodes.getFirst())).orElseThrow();
+        NotManaging.check(context, group, "add a replica");
+        if (group.state() == ShardState.FORMING) {
+            throw new RefusedException(
+                    RefusalCode.SHARD_FORMING, "group " + group.id() + " is forming; wait until it is active");
+        }
+        for (Node node : nodes) {
+            if (!namesGroup(node, group)) {
+                throw new RefusedException(
+                        RefusalCode.NODE_IN_USE,
+                        "the agent of node '" + node.agent() + "' names another group; restart it with --group "
+                                + group.id());
+            }
+        }
+        return addition(group, nodes);
     }
 
     private Shard shard(String id) {
@@ -109,7 +141,7 @@ final class NodePlanner {
                                 + ShardNames.noun(context.state().map()) + "; only replicas can be removed");
             }
         }
-        refuseLastCopy(nodes);
+        LastCopyCheck.check(context, nodes);
         String text = nodes.stream()
                 .map(node -> node.agent() + " (" + node.address() + ") of "
                         + ShardNames.of(shardOf(node).orElseThrow()))
@@ -122,8 +154,11 @@ final class NodePlanner {
     }
 
     private OperationPlan forget(OperationRequest.Start start) {
-        List<Node> nodes =
-                start.nodes().stream().map(this::nodeToForget).distinct().toList();
+        // If an agent has had several nodes, its name stands for the lost one.
+        List<Node> nodes = start.nodes().stream()
+                .map(name -> names.resolveForRemoval(name).orElseThrow(() -> names.unknownNode(name)))
+                .distinct()
+                .toList();
         for (Node node : nodes) {
             checkRemovable(node);
             ObservedNode observed = context.observed(node);
@@ -135,15 +170,9 @@ final class NodePlanner {
                                 + " the node first, or use `slotkeeper remove-replica` to remove a running replica");
             }
         }
-        refuseLastCopy(nodes);
-        String text = "forget " + names(nodes) + ".";
+        LastCopyCheck.check(context, nodes);
+        String text = "forget " + Names.labels(nodes) + ".";
         return OperationPlan.ofNodes(start.kind(), commonShard(nodes), text, nodes);
-    }
-
-    private void refuseLastCopy(List<Node> nodes) {
-        LastCopyCheck.refusalFor(context, nodes).ifPresent(reason -> {
-            throw new RefusedException(RefusalCode.PRIMARY_DOWN, reason);
-        });
     }
 
     /** Returns the node's shard. Refuses if the node is its primary, or the shard has an open election. */
@@ -183,12 +212,25 @@ final class NodePlanner {
         return shards.size() == 1 ? shards.get(0) : "";
     }
 
-    /** Resolves the name of a node to forget. If its agent has had several nodes, the lost node is preferred. */
-    private Node nodeToForget(String name) {
-        return names.resolveForRemoval(name).orElseThrow(() -> names.unknownNode(name));
+    private boolean namesGroup(Node node, Shard group) {
+        return groups.namedBy(node).map(Shard::id).equals(Optional.of(group.id()));
     }
 
-    private static String names(List<Node> nodes) {
-        return nodes.stream().map(node -> node.label()).collect(Collectors.joining(", "));
+    private Node anySpare(Optional<Shard> group) {
+        Predicate<Node> fits =
+                node -> group.map(named -> namesGroup(node, named)).orElse(true);
+        return spares.available().stream()
+                .filter(fits)
+                .findFirst()
+                .orElseThrow(() -> new RefusedException(
+                        RefusalCode.NOT_ENOUGH_NODES,
+                        spares.removed().stream()
+                                .filter(fits)
+                                .findFirst()
+                                .map(node -> "the only spare nodes were removed earlier, and are reused only when you"
+                                        + " name them: --nodes " + node.agent())
+                                .orElse("no spare node is available; start an empty server and an agent with --group "
+                                        + group.map(Shard::id).orElse("and the group's name")
+                                        + "; it joins by itself")));
     }
 }

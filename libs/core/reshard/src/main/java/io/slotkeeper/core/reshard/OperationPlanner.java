@@ -26,16 +26,7 @@ import java.util.stream.Stream;
  * Turns requests into plans. Throws {@link RefusedException} or {@link io.slotkeeper.core.plan.PlanRefusedException}
  * for a request that cannot be met.
  */
-final class OperationPlanner {
-    private final ClusterModel context;
-    private final NodePlanner nodes;
-    private final SpareNodes spareNodes;
-
-    OperationPlanner(ClusterModel context) {
-        this.context = context;
-        this.nodes = new NodePlanner(context);
-        this.spareNodes = SpareNodes.forShards(context);
-    }
+record OperationPlanner(ClusterModel context) {
 
     OperationPlan plan(OperationRequest.Start start) {
         OperationPlan plan = planned(start);
@@ -93,7 +84,7 @@ final class OperationPlanner {
             case REBALANCE, DRAIN_SHARD, REMOVE_SHARD -> MovePlans.spread(map, start.kind(), start.shard(), spread);
             case ADD_SHARD ->
                 isAnyAlive(map) ? MovePlans.add(map, newShard(start), spread) : planShardWithoutSlots(newShard(start));
-            case ADD_REPLICA, REMOVE_REPLICA, FORGET_NODE -> nodes.plan(start);
+            case ADD_REPLICA, REMOVE_REPLICA, FORGET_NODE -> new NodePlanner(context).plan(start);
             case REBALANCE_BY_MEMORY -> throw new IllegalArgumentException("the slots must be measured first");
             case REVERT -> throw new IllegalArgumentException(start.kind() + " operations cannot be requested");
         };
@@ -140,7 +131,7 @@ final class OperationPlanner {
         int replicas = context.state().map().shards().stream()
                 .mapToInt(shard -> shard.replicas().size())
                 .reduce(initialReplicas, Math::min);
-        List<Node> given = spareNodes.named(names);
+        List<Node> given = SpareNodes.forShards(context).named(names);
         if (given.size() < 1 + replicas) {
             throw new RefusedException(
                     RefusalCode.NOT_ENOUGH_NODES,
@@ -150,7 +141,7 @@ final class OperationPlanner {
     }
 
     private List<Node> chooseSpares(int replicas) {
-        List<Node> spares = spareNodes.available();
+        List<Node> spares = SpareNodes.forShards(context).available();
         if (spares.size() < 1 + replicas) {
             throw new RefusedException(
                     RefusalCode.NOT_ENOUGH_NODES,
@@ -178,7 +169,7 @@ final class OperationPlanner {
      * gap.
      */
     private String remedy(int replicas, List<Node> spares) {
-        List<Node> removed = spareNodes.removed();
+        List<Node> removed = SpareNodes.forShards(context).removed();
         List<Node> all = Stream.concat(spares.stream(), removed.stream()).toList();
         String others = removed.isEmpty() ? "" : ", plus " + countText(removed) + " removed from the cluster earlier";
         return all.size() < 1 + replicas
@@ -192,7 +183,7 @@ final class OperationPlanner {
         return nodes.isEmpty() ? "0" : nodes.size() + " (" + agents(nodes) + ")";
     }
 
-    private static String agents(List<Node> nodes) {
+    static String agents(List<Node> nodes) {
         return nodes.stream().map(Node::agent).collect(Collectors.joining(","));
     }
 

@@ -1,7 +1,8 @@
 package io.slotkeeper.core.reshard;
 
-import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.Responder;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.membership.LastCopyCheck;
 import io.slotkeeper.core.migrate.PlanEstimator;
@@ -11,7 +12,6 @@ import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
-import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.raftlog.OperationChanged;
 import io.slotkeeper.core.raftlog.OperationStarted;
 import io.slotkeeper.core.raftlog.OperationThrottled;
@@ -23,7 +23,6 @@ import io.slotkeeper.core.request.RefusedException;
 import io.slotkeeper.core.request.Result;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Handles requests for operations: plans and checks each request, commits it, and replies.
@@ -38,209 +37,165 @@ public final class OperationRequests {
     private final LoopContext context;
     private final OperationPlanner planner;
     private final PlanEstimator estimator;
-    private final SilentSpares silentSpares;
-    private final MemoryRebalances memoryRebalances;
     private final List<PendingRequest> waiting = new ArrayList<>();
 
-    private record PendingRequest(long requestId, OperationRequest.Start start, long sinceNanos) {}
+    private record PendingRequest(Responder responder, OperationRequest.Start start, long sinceNanos) {}
 
     public OperationRequests(LoopContext context, PlanEstimator estimator) {
         this.context = context;
         this.estimator = estimator;
         this.planner = new OperationPlanner(context);
-        this.silentSpares = new SilentSpares(context);
-        this.memoryRebalances = new MemoryRebalances(context, estimator);
     }
 
-    public void onRequest(long requestId, OperationRequest request) {
-        if (request instanceof OperationRequest.Start start) {
-            start(new PendingRequest(requestId, start, context.now().nanos()));
-        } else if (request instanceof OperationRequest.Control steer) {
-            steer(requestId, steer);
+    public void onRequest(Responder responder, OperationRequest request) {
+        switch (request) {
+            case OperationRequest.Start start ->
+                start(new PendingRequest(responder, start, context.now().nanos()));
+            case OperationRequest.Control control -> control(responder, control);
         }
     }
 
     public void tick() {
         List<PendingRequest> due = List.copyOf(waiting);
         waiting.clear();
-        due.forEach(this::start);
+        due.forEach(pending -> pending.responder().attempt(() -> start(pending)));
     }
 
     private void start(PendingRequest pending) {
-        long requestId = pending.requestId();
         OperationRequest.Start start = pending.start();
+        Responder responder = pending.responder();
         boolean groups = new GroupMembership(context).isGroupMode();
         if (groups && !start.kind().isNodeOperation()) {
-            context.refuse(
-                    requestId,
+            throw new RefusedException(
                     RefusalCode.NO_SLOTS,
                     "groups run without cluster mode, so they have no slots or shards for "
                             + start.kind().label()
                             + "; to add a replica or a group, start a server and an agent with --group");
-            return;
         }
-        if (!context.isManaging()) {
-            context.refuse(requestId, RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, "run operations"));
-            return;
-        }
+        NotManaging.check(context, "run operations");
         if (context.state().map().shards().isEmpty()) {
-            context.refuse(
-                    requestId,
+            throw new RefusedException(
                     RefusalCode.CLUSTER_NOT_FORMED,
                     groups
                             ? "no group is formed yet; `slotkeeper status` shows what is missing"
                             : "the cluster is not formed yet; wait until its shards are active");
-            return;
         }
         if (start.kind() == OperationKind.REBALANCE_BY_MEMORY) {
-            memoryRebalances.start(requestId, start, measured -> commit(requestId, start, measured));
+            new MemoryRebalance(context, estimator, responder, start).run(plan -> commit(responder, start, plan));
             return;
         }
         OperationPlan plan;
         try {
             plan = planner.plan(start);
-        } catch (PlanRefusedException refused) {
-            context.refuse(requestId, RefusalCode.valueOf(refused.refusal().name()), refused.getMessage());
-            return;
         } catch (RefusedException refused) {
             waitOrRefuse(pending, refused);
             return;
         }
+        // An empty plan may have work once earlier operations have ended. Those never include explicitly named slots.
+        boolean mayChange = plan.kind() != OperationKind.MOVE
+                && context.state().operations().hasLive();
         if (start.dryRun()) {
-            estimator.estimate(
-                    plan,
-                    start.settings(),
-                    estimates -> context.emit(new Effect.Answer(
-                            requestId,
-                            new OperationResult.Planned(
-                                    plan, estimates.slotStats(), estimates.memoryLeft(), estimates.obstacles()))));
-        } else if (plan.isEmpty() && !mayChange(plan)) {
-            context.refuse(
-                    requestId,
+            estimator.estimate(plan, start.settings(), responder::answer);
+        } else if (plan.isEmpty() && !mayChange) {
+            responder.refuse(
                     RefusalCode.NOTHING_TO_DO,
                     "all slots are already on their intended shards; there is nothing to move");
         } else {
-            commit(requestId, start, plan);
+            commit(responder, start, plan);
         }
     }
 
-    private void commit(long requestId, OperationRequest.Start start, OperationPlan plan) {
+    /**
+     * Distinguishes a real lack of nodes from spares whose heartbeats are late. Spares have often just been started, on a
+     * host that is still busy. A second of missed heartbeats is no reason to ask the operator for more nodes.
+     */
+    private void waitOrRefuse(PendingRequest pending, RefusedException refused) {
+        boolean lacksNodes =
+                refused.code() == RefusalCode.NOT_ENOUGH_NODES || refused.code() == RefusalCode.NODE_IN_USE;
+        List<Node> silent = lacksNodes
+                ? SpareNodes.forShards(context).silent(pending.start().nodes())
+                : List.of();
+        if (silent.isEmpty()) {
+            throw refused;
+        }
+        if (context.now().millisSince(pending.sinceNanos()) >= SPARE_WAIT_MILLIS) {
+            throw new RefusedException(
+                    refused.code(),
+                    refused.getMessage() + "; " + OperationPlanner.agents(silent)
+                            + " could be used, but the node or its agent does not respond");
+        }
+        waiting.add(pending);
+    }
+
+    private void commit(Responder responder, OperationRequest.Start start, OperationPlan plan) {
         long id = context.state().operations().nextId();
         propose(
-                requestId,
+                responder,
                 id,
                 new OperationStarted(id, plan, start.settings(), context.now().epochMillis()));
     }
 
-    private void waitOrRefuse(PendingRequest pending, RefusedException refused) {
-        if (silentSpares.maySucceedLater(pending.start(), refused)
-                && context.now().millisSince(pending.sinceNanos()) < SPARE_WAIT_MILLIS) {
-            waiting.add(pending);
-        } else {
-            context.refuse(pending.requestId(), refused.code(), silentSpares.explain(pending.start(), refused));
-        }
+    private void control(Responder responder, OperationRequest.Control control) {
+        Operation operation = context.state()
+                .operations()
+                .find(control.id())
+                .orElseThrow(() -> new RefusedException(
+                        RefusalCode.UNKNOWN_OPERATION,
+                        "there is no operation " + control.id()
+                                + "; `slotkeeper operations` lists the current and recent operations"));
+        OperationState state = operation.state();
+        SlotMapRecord record = switch (control.action()) {
+            case PAUSE -> {
+                checkState(operation, state == OperationState.RUNNING, "paused");
+                yield changed(operation, OperationState.PAUSED, "PAUSE_REQUESTED", "the operator paused it.");
+            }
+            case RESUME -> {
+                checkState(operation, state == OperationState.PAUSED, "resumed");
+                yield changed(operation, OperationState.RUNNING, "RESUME_REQUESTED", "the operator resumed it.");
+            }
+            case THROTTLE -> {
+                checkState(operation, operation.isLive(), "throttled");
+                yield new OperationThrottled(
+                        operation.id(), control.keysPerSecond(), context.now().epochMillis());
+            }
+            case ABORT -> abort(operation);
+        };
+        propose(responder, operation.id(), record);
     }
 
-    /**
-     * Returns whether an empty plan may have work once earlier operations have ended. That never applies to explicitly
-     * named slots, because no earlier operation includes them.
-     */
-    private boolean mayChange(OperationPlan plan) {
-        return plan.kind() != OperationKind.MOVE && context.state().operations().hasLive();
+    private SlotMapRecord abort(Operation operation) {
+        checkState(operation, operation.isLive() && operation.state() != OperationState.ABORTING, "aborted");
+        if (operation.plan().kind() == OperationKind.ADD_REPLICA) {
+            // An abort removes the replicas that the operation has added.
+            LastCopyCheck.check(context, operation.plan().nodes());
+        }
+        OperationState next =
+                operation.state() == OperationState.QUEUED ? OperationState.ABORTED : OperationState.ABORTING;
+        return changed(operation, next, "ABORT_REQUESTED", "the operator aborted it.");
     }
 
-    private void steer(long requestId, OperationRequest.Control steer) {
-        Optional<Operation> found = context.state().operations().find(steer.id());
-        if (found.isEmpty()) {
-            context.refuse(
-                    requestId,
-                    RefusalCode.UNKNOWN_OPERATION,
-                    "there is no operation " + steer.id()
-                            + "; `slotkeeper operations` lists the current and recent operations");
-            return;
-        }
-        Operation operation = found.get();
-        Optional<SlotMapRecord> record = record(operation, steer);
-        if (record.isEmpty()) {
-            context.refuse(
-                    requestId,
+    private static void checkState(Operation operation, boolean possible, String participle) {
+        if (!possible) {
+            throw new RefusedException(
                     RefusalCode.WRONG_STATE,
                     "operation " + operation.id() + " is " + operation.state().label() + " and cannot be "
-                            + pastParticiple(steer.action()));
-            return;
+                            + participle);
         }
-        lastCopyRisk(operation, steer)
-                .ifPresentOrElse(
-                        reason -> context.refuse(requestId, RefusalCode.PRIMARY_DOWN, reason),
-                        () -> propose(requestId, operation.id(), record.get()));
     }
 
-    /**
-     * Returns why an abort would risk the last copy of a shard's data. An abort removes the replicas that the operation
-     * has added.
-     */
-    private Optional<String> lastCopyRisk(Operation operation, OperationRequest.Control steer) {
-        return steer.action() == OperationRequest.Action.ABORT
-                        && operation.plan().kind() == OperationKind.ADD_REPLICA
-                ? LastCopyCheck.refusalFor(context, operation.plan().nodes())
-                : Optional.empty();
+    private SlotMapRecord changed(Operation operation, OperationState next, String code, String text) {
+        OperationStatus status = new OperationStatus(next, code, text);
+        return new OperationChanged(
+                operation.id(), operation.state(), status, context.now().epochMillis());
     }
 
-    private Optional<SlotMapRecord> record(Operation operation, OperationRequest.Control steer) {
-        OperationState state = operation.state();
-        return switch (steer.action()) {
-            case PAUSE ->
-                state == OperationState.RUNNING
-                        ? changed(operation, OperationState.PAUSED, "PAUSE_REQUESTED", "the operator paused it.")
-                        : Optional.empty();
-            case RESUME ->
-                state == OperationState.PAUSED
-                        ? changed(operation, OperationState.RUNNING, "RESUME_REQUESTED", "the operator resumed it.")
-                        : Optional.empty();
-            case ABORT -> abort(operation);
-            case THROTTLE ->
-                operation.isLive()
-                        ? Optional.of(new OperationThrottled(
-                                operation.id(),
-                                steer.keysPerSecond(),
-                                context.now().epochMillis()))
-                        : Optional.empty();
-        };
-    }
-
-    private Optional<SlotMapRecord> abort(Operation operation) {
-        return switch (operation.state()) {
-            case QUEUED -> changed(operation, OperationState.ABORTED, "ABORT_REQUESTED", "the operator aborted it.");
-            case RUNNING, PAUSED ->
-                changed(operation, OperationState.ABORTING, "ABORT_REQUESTED", "the operator aborted it.");
-            case ABORTING, DONE, ABORTED -> Optional.empty();
-        };
-    }
-
-    private static String pastParticiple(OperationRequest.Action action) {
-        return switch (action) {
-            case PAUSE -> "paused";
-            case RESUME -> "resumed";
-            case ABORT -> "aborted";
-            case THROTTLE -> "throttled";
-        };
-    }
-
-    private Optional<SlotMapRecord> changed(Operation operation, OperationState next, String code, String text) {
-        return Optional.of(new OperationChanged(
-                operation.id(),
-                operation.state(),
-                new OperationStatus(next, code, text),
-                context.now().epochMillis()));
-    }
-
-    private void propose(long requestId, long operation, SlotMapRecord record) {
-        context.proposeFor(requestId, record, outcome -> {
-            OperationResult result = outcome.rejection()
-                    .<OperationResult>map(reason -> new Result.Refused(RefusalCode.WRONG_STATE, reason.text()))
-                    .orElseGet(() -> new OperationResult.Accepted(
-                            outcome.state().operations().find(operation).orElseThrow()));
-            context.emit(new Effect.Answer(requestId, result));
-        });
+    private void propose(Responder responder, long operation, SlotMapRecord record) {
+        context.proposeFor(
+                responder.requestId(),
+                record,
+                outcome -> responder.answer(outcome.rejection()
+                        .<Result>map(reason -> new Result.Refused(RefusalCode.WRONG_STATE, reason.text()))
+                        .orElseGet(() -> new OperationResult.Accepted(
+                                outcome.state().operations().find(operation).orElseThrow()))));
     }
 }

@@ -21,16 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the spare nodes that an operation can use: nodes that belong to no shard, are empty and are reachable. */
-final class SpareNodes {
-    private final ClusterModel context;
-    private final NodeNames names;
-    private final boolean mayKnowCluster;
-
-    private SpareNodes(ClusterModel context, boolean mayKnowCluster) {
-        this.context = context;
-        this.names = new NodeNames(context);
-        this.mayKnowCluster = mayKnowCluster;
-    }
+record SpareNodes(ClusterModel context, boolean mayKnowCluster) {
 
     /**
      * Finds spares for a new shard, which must not know any other node. A node that the cluster has met before may
@@ -63,6 +54,7 @@ final class SpareNodes {
 
     /** Resolves nodes by agent name or node ID. Throws {@link RefusedException} if one is unknown or cannot be used. */
     List<Node> named(List<String> agents) {
+        NodeNames names = new NodeNames(context);
         List<Node> nodes = agents.stream()
                 .map(name -> names.resolve(name).orElseThrow(() -> names.unknownNode(name)))
                 .distinct()
@@ -82,7 +74,7 @@ final class SpareNodes {
     List<Node> silent(List<String> named) {
         Stream<Node> wanted = named.isEmpty()
                 ? context.state().nodes().values().stream().filter(node -> !isRetired(node))
-                : named.stream().flatMap(name -> names.resolve(name).stream());
+                : named.stream().flatMap(name -> new NodeNames(context).resolve(name).stream());
         return wanted.filter(node -> !isMember(node) && !isReserved(node))
                 .filter(node -> isSilentSpare(context.observed(node)))
                 .toList();

@@ -7,8 +7,8 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.membership.Formation;
+import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.operation.MoveSettings;
-import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.options.SparePolicy;
@@ -16,6 +16,8 @@ import io.slotkeeper.core.plan.FormationPlacement;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.plan.ReplicaPlacement;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.OperationStarted;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.RefusedException;
@@ -23,11 +25,12 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Puts spare nodes to use according to the {@link SparePolicy}.
+ * Puts spare nodes to use as replicas of the group that their agents name, or in a cluster according to the {@link SparePolicy}.
  *
- * <p>It starts one operation at a time, and only while all shards are active. The set of spares must have been stable
+ * <p>In a cluster, it starts one operation at a time, and only while all shards are active. The set of spares must have been stable
  * for {@link #SETTLED_MILLIS}, so that nodes which are still starting are included.
  */
 public final class SparePolicyRunner {
@@ -48,9 +51,43 @@ public final class SparePolicyRunner {
     }
 
     public void tick() {
-        if (context.options().policies().spares() == SparePolicy.WAIT) {
+        if (context.state().map().isStandalone()) {
+            joinGroups();
+        } else if (context.options().policies().spares() != SparePolicy.WAIT) {
+            applyPolicy();
+        }
+    }
+
+    /** Starts one operation at a time in each group, and only while its primary is up. {@link GroupMembership} decides which nodes may join. */
+    private void joinGroups() {
+        ClusterState state = context.state();
+        if (state.nodes().size() == state.map().nodeCount()) {
             return;
         }
+        GroupMembership groups = new GroupMembership(context);
+        Map<String, List<Node>> byGroup = nodes.available().stream()
+                .collect(Collectors.groupingBy(
+                        node -> groups.namedBy(node).map(Shard::id).orElse("")));
+        state.map().shards().stream()
+                .filter(group -> byGroup.containsKey(group.id()) && acceptsNodes(group))
+                .findFirst()
+                .ifPresent(group -> propose(NodePlanner.addition(group, byGroup.get(group.id()))));
+    }
+
+    private boolean acceptsNodes(Shard group) {
+        return group.state() == ShardState.ACTIVE
+                && !context.state().operationsOf(group.id()).hasLive()
+                && !context.state().maintenance().isPaused(group.id())
+                && context.observed(group.primary()).isUpAs(NodeRole.PRIMARY);
+    }
+
+    private boolean propose(OperationPlan plan) {
+        long id = context.state().operations().nextId();
+        return context.propose(new OperationStarted(
+                id, plan, MoveSettings.DEFAULTS, context.now().epochMillis()));
+    }
+
+    private void applyPolicy() {
         List<Node> now = isClusterIdle() ? nodes.available() : List.of();
         if (!now.equals(spares)) {
             spares = now;
@@ -63,7 +100,7 @@ public final class SparePolicyRunner {
     }
 
     private boolean isClusterIdle() {
-        return context.state().operations().all().stream().noneMatch(Operation::isLive)
+        return !context.state().operations().hasLive()
                 && context.state().map().shards().stream().allMatch(shard -> shard.state() == ShardState.ACTIVE);
     }
 
@@ -111,9 +148,7 @@ public final class SparePolicyRunner {
     private void begin(OperationRequest.Start request) {
         try {
             OperationPlan plan = planner.plan(request);
-            long id = context.state().operations().nextId();
-            if (context.propose(new OperationStarted(
-                    id, plan, request.settings(), context.now().epochMillis()))) {
+            if (propose(plan)) {
                 context.emit(new Effect.ReportEvent(
                         Level.INFO,
                         request.shard(),

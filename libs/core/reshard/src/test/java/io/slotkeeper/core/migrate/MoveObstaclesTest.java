@@ -110,12 +110,7 @@ class MoveObstaclesTest extends MigrationFixture {
     private List<MoveObstacle> dryRun() {
         OperationPlan plan = operation().plan();
         List<OperationResult> results = new ArrayList<>();
-        new PlanEstimator(port)
-                .estimate(
-                        plan,
-                        MoveSettings.DEFAULTS,
-                        found -> results.add(new OperationResult.Planned(
-                                plan, found.slotStats(), found.memoryLeft(), found.obstacles())));
+        new PlanEstimator(port).estimate(plan, MoveSettings.DEFAULTS, results::add);
         while (!port.pending.isEmpty()) {
             port.pending.remove(0).action().execute().run();
         }
