@@ -65,7 +65,7 @@ abstract class MigrationEngine<S extends Enum<S>> {
 
     long movedBytes;
 
-    private final InSyncBarrier purgeBarrier = new InSyncBarrier(this);
+    private final InSyncBarrier purgeBarrier;
     private Optional<ShardSave> targetSave = Optional.empty();
     /** The process that has completed {@link #purgeForGood}. */
     private Optional<String> purgedRunId = Optional.empty();
@@ -97,6 +97,7 @@ abstract class MigrationEngine<S extends Enum<S>> {
         this.operation = operation;
         this.batch = batch;
         this.step = firstStep;
+        this.purgeBarrier = new InSyncBarrier(this);
     }
 
     /** Returns the step at which the engine restarts. */
