@@ -9,6 +9,7 @@ import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The agent's side of leases: decides whether the agent's node may accept writes. This is a state machine,
@@ -421,6 +422,75 @@ public final class LeaseKeeper {
                         fencing = Fencing.NONE;
                         effects.add(new LeaseEffect.Unfence(permit));
                     });
+        }
+    }
+
+    /**
+     * Detects that a fence on which the keeper relies was lifted outside Slotkeeper, for example with {@code CONFIG SET}.
+     * The node must have been seen fenced first, because a probe that shows no fence may be older than the fence. This
+     * class reads no clock.
+     */
+    private static final class LiftedFence {
+        /**
+         * The minimum interval between attempts to restore the fence. Each attempt causes another probe, even if the node
+         * rejects it.
+         */
+        private static final long RETRY_INTERVAL_NANOS = 500_000_000;
+
+        private boolean wasFenced;
+        private boolean lifted;
+        private long dueNanos;
+
+        /**
+         * Processes a probe of the node, and returns whether the keeper must act on a lifted fence now.
+         *
+         * @param reliedOn whether the keeper considers the node fenced
+         */
+        boolean onProbe(boolean fenced, boolean reliedOn, long now) {
+            lifted = reliedOn && !fenced && (wasFenced || lifted);
+            boolean due = lifted && (wasFenced || now - dueNanos >= 0);
+            wasFenced = fenced;
+            if (due) {
+                dueNanos = now + RETRY_INTERVAL_NANOS;
+            }
+            return due;
+        }
+    }
+
+    /** Tracks when the node last restarted, and whether it may have lost data, so that only a leader can let it serve. */
+    private static final class RestartTracker {
+        private OptionalLong lastNanos = OptionalLong.empty();
+        private boolean mayLackData;
+        /**
+         * Whether the previous process may also have lacked data. In that case, having as much data as that process proves
+         * nothing.
+         */
+        private boolean lackedBefore;
+
+        /** Records that a new process has answered. */
+        void onRestart(long now) {
+            lastNanos = OptionalLong.of(now);
+            lackedBefore = mayLackData;
+            mayLackData = true;
+        }
+
+        /** Records that the process has keys, and all data that the previous process had. */
+        void onDataComplete() {
+            mayLackData = mayLackData && lackedBefore;
+        }
+
+        /** Records that a leader has allowed the process to serve. */
+        void onLeaderApproval() {
+            mayLackData = false;
+        }
+
+        boolean mayLackData() {
+            return mayLackData;
+        }
+
+        /** Returns whether the last restart was detected after the given time. */
+        boolean hasRestartedAfter(long nanos) {
+            return lastNanos.isPresent() && lastNanos.getAsLong() - nanos > 0;
         }
     }
 }

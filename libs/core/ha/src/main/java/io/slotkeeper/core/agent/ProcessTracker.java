@@ -188,4 +188,148 @@ public final class ProcessTracker {
     private boolean isDisconnected(Disconnection.Status status) {
         return disconnection.isPresent() && disconnection.get().status() == status;
     }
+
+    /**
+     * Measures how long a reply has been outstanding. Time before the agent's last stall is not counted, because the agent
+     * could not have read a reply during the stall. An agent stalls when its process or host is suspended or its event loop
+     * is blocked. Reads no clock.
+     */
+    static final class SilenceTracker {
+        private final long stallNanos;
+        private long lastNanos;
+        private long runningSinceNanos;
+        /** The send time of the probe that was pending on a connection that has since been dropped. */
+        private OptionalLong abandonedNanos = OptionalLong.empty();
+        /** The send time of the first probe in the current series of {@code BUSY} replies. */
+        private OptionalLong busySinceNanos = OptionalLong.empty();
+
+        /**
+         * Creates a tracker.
+         *
+         * @param stallNanos the gap between two calls that counts as a stall; must exceed the probe interval
+         * @param now the current time, as in all other methods
+         */
+        SilenceTracker(long stallNanos, long now) {
+            this.stallNanos = stallNanos;
+            this.lastNanos = now;
+            this.runningSinceNanos = now;
+        }
+
+        /** Records that the agent is running. Must be called for each probe. */
+        void markRunning(long now) {
+            if (now - lastNanos >= stallNanos) {
+                runningSinceNanos = now;
+            }
+            lastNanos = now;
+        }
+
+        /**
+         * Records that the connection was dropped with a probe pending. The silence continues, or a spinning node would
+         * count as newly busy on each connection.
+         */
+        void onConnectionDropped(long sentNanos) {
+            abandonedNanos = OptionalLong.of(sentNanos);
+        }
+
+        /** Records that the node has replied on a new connection or is down. */
+        void onSilenceEnded() {
+            abandonedNanos = OptionalLong.empty();
+        }
+
+        /** Records a {@code BUSY} reply. Such a reply counts as silence, because the script may never end. */
+        void onBusyReply(long sentNanos) {
+            busySinceNanos = OptionalLong.of(busySinceNanos.orElse(sentNanos));
+        }
+
+        /** Records that the node has sent a reply other than {@code BUSY}, or that its connection broke. */
+        void clearBusy() {
+            busySinceNanos = OptionalLong.empty();
+        }
+
+        boolean isBusy() {
+            return busySinceNanos.isPresent();
+        }
+
+        /**
+         * Returns the send time of the oldest probe that got {@code BUSY} or was pending on a dropped connection; otherwise
+         * the given time.
+         */
+        long silentSince(long sentNanos) {
+            return busySinceNanos.orElse(abandonedNanos.orElse(sentNanos));
+        }
+
+        /** Returns the nanoseconds of silence since the given send time, at least 0. */
+        long measureNanos(long sentNanos, long now) {
+            markRunning(now);
+            return Math.max(0, now - (sentNanos - runningSinceNanos > 0 ? sentNanos : runningSinceNanos));
+        }
+    }
+
+    /**
+     * A period in which the agent has no connection to its server, and what is known about the server meanwhile. Reads no
+     * clock and does no I/O.
+     *
+     * <pre>
+     * evidence  last connection attempt    the server is
+     * EXITED    any                        GONE
+     * any       answered with an error     REJECTING: it is running, or another program has its address
+     * NONE      refused                    REFUSING: only other hosts can tell whether it is running
+     * otherwise                            SILENT, like a server that does not answer on an open connection
+     * </pre>
+     */
+    static final class Disconnection {
+        enum Status {
+            GONE,
+            REJECTING,
+            REFUSING,
+            SILENT
+        }
+
+        private ProcessEvidence evidence = ProcessEvidence.NONE;
+        private ConnectFailure lastFailure = ConnectFailure.OTHER;
+        private Status status = Status.SILENT;
+        private long sinceNanos;
+
+        Disconnection(long now) {
+            this.sinceNanos = now;
+        }
+
+        void onConnectFailed(ConnectFailure failure) {
+            lastFailure = failure;
+        }
+
+        /** Updates the status, after a failed attempt and periodically. */
+        void onEvidence(ProcessEvidence latest, long now) {
+            evidence = latest;
+            Status next = classify();
+            if (next != status) {
+                status = next;
+                sinceNanos = now;
+            }
+        }
+
+        private Status classify() {
+            if (evidence == ProcessEvidence.EXITED) {
+                return Status.GONE;
+            }
+            return switch (lastFailure) {
+                case PUT_OFF, GARBAGE -> Status.REJECTING;
+                case REFUSED, NO_SOCKET -> evidence == ProcessEvidence.NONE ? Status.REFUSING : Status.SILENT;
+                case NO_ANSWER, OTHER -> Status.SILENT;
+            };
+        }
+
+        Status status() {
+            return status;
+        }
+
+        /** Returns since when the status has applied. */
+        long sinceNanos() {
+            return sinceNanos;
+        }
+
+        ConnectFailure lastFailure() {
+            return lastFailure;
+        }
+    }
 }

@@ -13,11 +13,9 @@ public sealed interface Decision {
      *
      * @param finding the finding that calls for the promotion
      * @param candidate the replica to promote
-     * @param fenceFirst whether the old primary still answers and must be fenced first
      * @param estimatedLossBytes the candidate's last reported replication lag, 0 or more; -1 if unknown
      */
-    record Promote(Finding finding, ObservedNode candidate, boolean fenceFirst, long estimatedLossBytes)
-            implements Decision {}
+    record Promote(Finding finding, ObservedNode candidate, long estimatedLossBytes) implements Decision {}
 
     /**
      * A finding calls for a promotion, but a guard prevents it.

@@ -72,8 +72,8 @@ public record FailoverPlanner(FailoverSettings settings) {
             return new Decision.Skip(finding, guard.get(), skipText(finding, guard.get(), ranking));
         }
         ObservedNode best = eligible.get(0);
-        boolean fenceFirst = finding.code().action() == Action.FENCE_AND_PROMOTE;
-        return new Decision.Promote(finding, best, fenceFirst, LossEstimate.bytes(view, best));
+
+        return new Decision.Promote(finding, best, LossEstimate.bytes(view, best));
     }
 
     /** Such a replica has all confirmed writes, even if it has no keys. */

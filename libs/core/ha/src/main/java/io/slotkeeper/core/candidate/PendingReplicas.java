@@ -30,7 +30,7 @@ public final class PendingReplicas {
     }
 
     private static boolean isAwaited(ShardView view, ObservedNode candidate, ObservedNode other) {
-        if (candidate.reportedState().filter(ReportedNodeState::synced).isPresent()) {
+        if (candidate.reports(ReportedNodeState::synced)) {
             return other.awaitsFirstHeartbeat() && view.lagBytes(candidate) != 0;
         }
         if (other.isUpWithState()) {

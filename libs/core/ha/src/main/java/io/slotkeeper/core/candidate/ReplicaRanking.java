@@ -85,7 +85,7 @@ public record ReplicaRanking(
     }
 
     private static boolean isSynced(ObservedNode replica) {
-        return replica.reportedState().filter(ReportedNodeState::synced).isPresent();
+        return replica.reports(ReportedNodeState::synced);
     }
 
     /**

@@ -23,8 +23,6 @@ public record CommittedData(
         long election,
         long newestElection) {
 
-    static final CommittedData NONE = new CommittedData(Optional.empty(), DataBounds.NONE, offset -> false, 0, 0);
-
     /** Returns whether this is the process that the Raft log last recorded as the shard's primary. */
     public boolean isRecordedProcess(ReportedNodeState state) {
         return dataSet.filter(known -> known.primaryRunId().equals(state.runId()))

@@ -157,10 +157,7 @@ public record Evidence(ShardView view) {
 
     /** Decides whether the paused primary may follow the candidate of a switchover, whose promotion waits for the primary's last offset. */
     public Verdict<Facts.Overwrite> demotion(ObservedNode candidate) {
-        boolean promoted = candidate
-                        .reportedState()
-                        .filter(state -> state.role() == NodeRole.PRIMARY)
-                        .isPresent()
+        boolean promoted = candidate.reports(state -> state.role() == NodeRole.PRIMARY)
                 || view.primary()
                         .reportedState()
                         .flatMap(ReportedNodeState::primary)

@@ -19,6 +19,7 @@ import io.slotkeeper.core.raftlog.ReplicaProcess;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 
 /**
  * A snapshot of everything that the leader knows about one node.
@@ -64,30 +65,6 @@ public record ObservedNode(
         Objects.requireNonNull(condition);
     }
 
-    /** Creates a snapshot without information about the node's data or condition. */
-    public ObservedNode(
-            Node node,
-            Optional<AgentReport> report,
-            boolean agentAlive,
-            boolean agentLost,
-            Optional<Boolean> reachable,
-            Optional<Boolean> seesPrimary) {
-        this(
-                node,
-                report,
-                agentAlive,
-                agentLost,
-                reachable,
-                seesPrimary,
-                0,
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                false,
-                false,
-                CrossCheck.NOT_NEEDED);
-    }
-
     public NodeId id() {
         return node.id();
     }
@@ -95,6 +72,11 @@ public record ObservedNode(
     /** Returns the state that the node last reported, even if its agent has stopped sending heartbeats since. */
     public Optional<ReportedNodeState> reportedState() {
         return report.isPresent() && isAbout(report.get(), node) ? report.get().nodeState() : Optional.empty();
+    }
+
+    /** Returns whether the {@link #reportedState} is known and matches. */
+    public boolean reports(Predicate<ReportedNodeState> predicate) {
+        return reportedState().filter(predicate).isPresent();
     }
 
     /** Returns whether a live agent reports that the node responds and is usable. */

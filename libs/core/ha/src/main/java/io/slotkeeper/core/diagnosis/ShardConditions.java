@@ -46,10 +46,7 @@ public final class ShardConditions {
     private static boolean isFormerPrimaryWithMoreData(ShardView view, ObservedNode replica) {
         return claims(view, replica)
                 && view.primary().isUpAs(NodeRole.PRIMARY)
-                && view.primary()
-                        .reportedState()
-                        .filter(ReportedNodeState::isUnverified)
-                        .isPresent()
+                && view.primary().reports(ReportedNodeState::isUnverified)
                 && view.data().hasMoreThanPrimary(replica);
     }
 
@@ -62,8 +59,7 @@ public final class ShardConditions {
      * former primary.
      */
     public static boolean mustWaitForFormerPrimary(ShardView view, ObservedNode replica) {
-        boolean synced =
-                replica.reportedState().filter(ReportedNodeState::synced).isPresent();
+        boolean synced = replica.reports(ReportedNodeState::synced);
         return view.anyReplica(former -> isFormerPrimaryWithMoreData(view, former)
                 && (haveSameSlots(former, view.primary()) || !(synced || covers(view, replica, former))));
     }
@@ -197,9 +193,7 @@ public final class ShardConditions {
         return view.primary().isIn(ProcessState.LOADING)
                 && !view.primary().runId().isEmpty()
                 && view.anyReplica(replica -> replica.isUpAs(NodeRole.REPLICA)
-                        && replica.reportedState()
-                                .filter(v -> v.synced() && !Positions.isBlank(view, replica))
-                                .isPresent());
+                        && replica.reports(v -> v.synced() && !Positions.isBlank(view, replica)));
     }
 
     /** Returns whether the primary is up and responds, but rejects writes or clients. */
@@ -227,9 +221,7 @@ public final class ShardConditions {
      */
     public static boolean claims(ShardView view, ObservedNode replica) {
         return replica.isUpAs(NodeRole.PRIMARY)
-                && replica.reportedState()
-                        .filter(v -> v.slots().intersects(view.shard().slots()))
-                        .isPresent();
+                && replica.reports(v -> v.slots().intersects(view.shard().slots()));
     }
 
     /** Returns whether a node stays detached from the primary, because only the operator may give up its keys. */
@@ -289,10 +281,8 @@ public final class ShardConditions {
      */
     static boolean followsWrongPrimary(ShardView view, ObservedNode replica) {
         return replica.isUp()
-                && replica.reportedState()
-                        .filter(v ->
-                                !v.primary().equals(Optional.of(view.primary().id())))
-                        .isPresent();
+                && replica.reports(
+                        v -> !v.primary().equals(Optional.of(view.primary().id())));
     }
 
     static boolean replicaDown(ShardView view) {
@@ -320,7 +310,6 @@ public final class ShardConditions {
     static boolean awaitsFirstSync(ShardView view) {
         return view.primary().isUp()
                 && view.anyReplica(ObservedNode::isUp)
-                && !view.anyReplica(r -> r.isUp()
-                        && r.reportedState().filter(ReportedNodeState::synced).isPresent());
+                && !view.anyReplica(r -> r.isUp() && r.reports(ReportedNodeState::synced));
     }
 }

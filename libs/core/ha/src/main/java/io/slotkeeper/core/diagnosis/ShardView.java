@@ -42,17 +42,6 @@ public record ShardView(
         replicas = List.copyOf(replicas);
     }
 
-    /** Creates the view of a shard that has no data set, and does not protect confirmed writes. */
-    public ShardView(
-            Shard shard,
-            ObservedNode primary,
-            List<ObservedNode> replicas,
-            SlotSet moving,
-            SlotSet unclaimedSlots,
-            boolean isOnlyShard) {
-        this(shard, primary, replicas, moving, unclaimedSlots, isOnlyShard, Optional.empty(), CommittedData.NONE);
-    }
-
     public ShardData data() {
         return new ShardData(this);
     }
@@ -63,9 +52,7 @@ public record ShardView(
 
     /** Returns whether the primary, as last reported, blocks full syncs until the leader allows them. */
     public boolean blocksFullSyncs() {
-        return primary.reportedState()
-                .filter(ReportedNodeState::fullSyncBlocked)
-                .isPresent();
+        return primary.reports(ReportedNodeState::fullSyncBlocked);
     }
 
     /** Returns whether the node, as last reported, is set to replicate from the primary. Its link may be down. */
@@ -115,9 +102,7 @@ public record ShardView(
      * compared with the replicas yet. The node may have become a replica since.
      */
     public boolean isPrimaryUnverified() {
-        return primary.reportedState()
-                .filter(nodeState -> nodeState.syncGuard() == SyncGuard.UNVERIFIED)
-                .isPresent();
+        return primary.reports(nodeState -> nodeState.syncGuard() == SyncGuard.UNVERIFIED);
     }
 
     /**

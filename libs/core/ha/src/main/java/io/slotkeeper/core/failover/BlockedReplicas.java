@@ -74,7 +74,7 @@ final class BlockedReplicas {
 
     private void stopScript(String shard, Node replica) {
         pending.add(replica.id());
-        context.send(replica, "", 0, new AgentCommand.StopScript(), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
+        context.ask(replica, new AgentCommand.StopScript(), TIMEOUT_MILLIS, outcome -> {
             pending.remove(replica.id());
             endedNanos.put(replica.id(), context.now().nanos());
             if (outcome.done()) {

@@ -86,7 +86,7 @@ final class BusyPrimaries {
     private void killScript(String shard, Node primary) {
         ScriptKill kill = new ScriptKill();
         killsByShard.put(shard, kill);
-        context.send(primary, "", 0, new AgentCommand.StopScript(), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
+        context.ask(primary, new AgentCommand.StopScript(), TIMEOUT_MILLIS, outcome -> {
             kill.pending = false;
             kill.failed = !outcome.done();
             kill.endedNanos = context.now().nanos();

@@ -53,13 +53,7 @@ final class CrossCheckProbes {
     private void requestLinkStates(ShardView view, ObservedNode node) {
         view.replicas().stream()
                 .filter(replica -> replica.isUp() && replica.follows(node.id()))
-                .forEach(replica -> context.send(
-                        replica.node(),
-                        "",
-                        0,
-                        new AgentCommand.Report(),
-                        Long.MAX_VALUE,
-                        REPORT_TIMEOUT_MILLIS,
-                        outcome -> {}));
+                .forEach(replica ->
+                        context.ask(replica.node(), new AgentCommand.Report(), REPORT_TIMEOUT_MILLIS, outcome -> {}));
     }
 }

@@ -2,10 +2,12 @@ package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.candidate.Exclusion;
 import io.slotkeeper.core.candidate.SkipReason;
+import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.WriteStop;
 import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -13,6 +15,7 @@ import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.PermittedCommand;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.safety.Facts;
 import io.slotkeeper.core.safety.Gate;
@@ -56,6 +59,9 @@ final class FailoverRun extends PromotionRun {
     private static final long COMMAND_TIMEOUT_MILLIS = 2000;
     private static final long RETRY_AFTER_MILLIS = 100;
     private static final long FENCE_WITHIN_MILLIS = 3000;
+
+    /** The maximum age of a restart that is attributed to this failover. */
+    private static final long RECENT_RESTART_MILLIS = 60_000;
 
     private sealed interface Phase {
 
@@ -365,7 +371,37 @@ final class FailoverRun extends PromotionRun {
     private void finish() {
         promoteSent.ifPresent(sent -> recordStat("promoteMicros", context.now().microsSince(sent.nanos())));
         activate();
-        EmptyPromotionCheck.recordLossIfEmpty(context, shard.id(), candidate, oldPrimary);
+        recordLossIfEmpty();
+    }
+
+    /**
+     * Records the loss if the candidate, which has just reported its promotion, is empty and the old primary had keys
+     * before a recent restart. A restarted primary without the boot guard in its config file serves full syncs until
+     * its agent connects, so the candidate may have synced from the empty primary since its last report.
+     */
+    private void recordLossIfEmpty() {
+        if (context.observed(candidate)
+                .reportedState()
+                .filter(nodeState -> nodeState.keys() == 0)
+                .isEmpty()) {
+            return;
+        }
+        String restartedRunId = context.observed(oldPrimary).runId();
+        context.sessionOf(oldPrimary)
+                .filter(session -> context.now().millisSince(session.processSinceNanos()) < RECENT_RESTART_MILLIS)
+                .flatMap(AgentSession::previousState)
+                .filter(before ->
+                        before.role() == NodeRole.PRIMARY && !before.runId().equals(restartedRunId))
+                .map(ReportedNodeState::keys)
+                .filter(keys -> keys > 0)
+                .ifPresent(keys -> context.recordEvent(
+                        Effect.ReportEvent.Level.WARNING,
+                        shard.id(),
+                        "PRIMARY_RESTARTED",
+                        oldPrimary.label() + " has restarted, and " + candidate.label()
+                                + " was promoted with no keys. The " + keys + " keys of shard " + shard.id()
+                                + " are lost, unless clients deleted them. To keep replicas from syncing from a restarted primary,"
+                                + " start the servers with the boot guard."));
     }
 
     private void onPromoteOutcome(Phase promoting, CommandOutcome outcome) {

@@ -32,7 +32,7 @@ final class FinalReports {
 
     private void request(ObservedNode replica) {
         pending.add(replica.id());
-        context.send(replica.node(), "", 0, new AgentCommand.Report(), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
+        context.ask(replica.node(), new AgentCommand.Report(), TIMEOUT_MILLIS, outcome -> {
             pending.remove(replica.id());
             if (outcome.currentState().isPresent()
                     || outcome.report()

@@ -13,8 +13,10 @@ import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.LostWrites;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.PrimaryActivated;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
@@ -23,10 +25,12 @@ import io.slotkeeper.core.request.MaintenanceResult;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.safety.ReplicationHistory;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -130,7 +134,7 @@ public final class LostWriteReports {
 
     private void ask(Shard shard, Node node, Inquiry inquiry, AgentCommand command) {
         inquiry.open = true;
-        context.send(node, "", 0, command, Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
+        context.ask(node, command, TIMEOUT_MILLIS, outcome -> {
             inquiry.open = false;
             inquiry.repliedNanos = OptionalLong.of(context.now().nanos());
             inquiry.settled = outcome.done() && !outcome.stats().containsKey(AgentCommand.SettleLostWrites.PENDING);
@@ -176,7 +180,7 @@ public final class LostWriteReports {
             return;
         }
         AgentCommand command = new AgentCommand.AccessLostWrites(request.id(), request.action(), request.offset());
-        context.send(holder.get(), "", 0, command, Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
+        context.ask(holder.get(), command, TIMEOUT_MILLIS, outcome -> {
             if (outcome.done()) {
                 context.emit(
                         new Effect.Answer(id, new MaintenanceResult.Done("", Optional.empty(), 0, outcome.text())));
@@ -187,5 +191,61 @@ public final class LostWriteReports {
                         "agent " + holder.get().agent() + " has the record, but " + outcome.text());
             }
         });
+    }
+
+    /**
+     * Has the successor in a cluster delay its full syncs until the former primary has saved its lost writes; see {@link
+     * AgentCommand.DelaySyncs}. A new leader ends the delay, because it does not know the former primary.
+     */
+    private static final class RejoinDelay {
+        private static final long TIMEOUT_MILLIS = 2000;
+
+        private final LoopContext context;
+        private final Map<String, NodeId> formerPrimaries = new HashMap<>();
+
+        /** The shards whose primary has been told to delay. It may have declined. */
+        private final Set<String> requested = new HashSet<>();
+
+        private final Set<String> pending = new HashSet<>();
+
+        RejoinDelay(LoopContext context) {
+            this.context = context;
+        }
+
+        /** Notes the primary that the shard had before a failover. */
+        void onFailover(Shard before) {
+            if (!before.isStandalone() && savesLostWrites(context.observed(before.primary()))) {
+                formerPrimaries.put(before.id(), before.primary().id());
+                requested.remove(before.id());
+            }
+        }
+
+        void onSettled(Shard shard, Node node) {
+            formerPrimaries.remove(shard.id(), node.id());
+        }
+
+        void reconcile(Shard shard) {
+            ObservedNode primary = context.view(shard).primary();
+            Optional<ReportedNodeState> open = primary.reportedState()
+                    .filter(state -> primary.isUpAs(NodeRole.PRIMARY) && state.syncGuard() == SyncGuard.OPEN);
+            if (shard.isStandalone() || open.isEmpty() || pending.contains(shard.id())) {
+                return;
+            }
+            boolean wanted = formerPrimaries.containsKey(shard.id())
+                    && shard.replica(formerPrimaries.get(shard.id())).isPresent();
+            boolean delayed = open.get().config().syncDelaySeconds() == AgentCommand.DelaySyncs.SECONDS;
+            if (wanted != delayed && savesLostWrites(primary) && (!wanted || requested.add(shard.id()))) {
+                pending.add(shard.id());
+                context.ask(
+                        primary.node(),
+                        new AgentCommand.DelaySyncs(wanted),
+                        TIMEOUT_MILLIS,
+                        outcome -> pending.remove(shard.id()));
+            }
+        }
+
+        static boolean savesLostWrites(ObservedNode node) {
+            return node.condition().filter(NodeCondition::savesLostWrites).isPresent();
+        }
     }
 }

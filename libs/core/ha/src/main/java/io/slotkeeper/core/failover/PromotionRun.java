@@ -115,7 +115,7 @@ abstract class PromotionRun {
     }
 
     private boolean wasPromoted(ObservedNode observed) {
-        return observed.reportedState().filter(v -> driver.isPromoted(shard, v)).isPresent();
+        return observed.reports(v -> driver.isPromoted(shard, v));
     }
 
     /**
@@ -143,7 +143,7 @@ abstract class PromotionRun {
                 candidate.address() + " " + condition + "; writes that it accepted as a primary, if any, are lost";
         if (!old.isUpAs(NodeRole.PRIMARY)) {
             abort(AbortCode.CANDIDATE_GONE, reason);
-        } else if (old.reportedState().filter(ReportedNodeState::isUnverified).isPresent()) {
+        } else if (old.reports(ReportedNodeState::isUnverified)) {
             isolateAndAbort(AbortCode.CANDIDATE_GONE, reason);
         } else {
             isolateAndAbort(AbortCode.CANDIDATE_CUT_OFF, "");

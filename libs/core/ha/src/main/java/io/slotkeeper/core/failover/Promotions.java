@@ -258,10 +258,7 @@ public final class Promotions {
      */
     private boolean mustDelayAnswer(PromotionRun run) {
         Origin origin = origins.get(key(run.election));
-        boolean refuses = context.observed(run.candidate)
-                .reportedState()
-                .filter(nodeState -> !run.driver.isServing(nodeState))
-                .isPresent();
+        boolean refuses = context.observed(run.candidate).reports(nodeState -> !run.driver.isServing(nodeState));
         return refuses
                 && origin != null
                 && origin.isRequested()

@@ -248,11 +248,7 @@ final class RoleChanges {
         String text = successor.name() + " became the primary of " + ShardNames.of(view.shard())
                 + " without an election, and " + view.primary().name()
                 + " " + drivers.of(view.shard()).describeReplacedPrimary(view)
-                + (view.primary().isUp()
-                                && successor
-                                        .reportedState()
-                                        .filter(ReportedNodeState::isUnverified)
-                                        .isPresent()
+                + (view.primary().isUp() && successor.reports(ReportedNodeState::isUnverified)
                         ? " The new primary started from the data on its disk, so writes that only the old primary holds may be lost."
                         : "");
         PromotionTimes times = PromotionTimes.now(context.now(), successor);

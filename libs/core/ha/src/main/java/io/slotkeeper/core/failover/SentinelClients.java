@@ -87,7 +87,7 @@ public final class SentinelClients {
     /** Sends the command. After a failure, it is sent again when another grace period has passed. */
     private void disconnect(Node node) {
         pending.add(node.id());
-        context.send(node, "", 0, new AgentCommand.DisconnectClients(), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
+        context.ask(node, new AgentCommand.DisconnectClients(), TIMEOUT_MILLIS, outcome -> {
             pending.remove(node.id());
             graceStartNanos.remove(node.id());
             if (outcome.done()) {

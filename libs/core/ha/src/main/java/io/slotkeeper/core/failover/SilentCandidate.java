@@ -89,10 +89,8 @@ final class SilentCandidate {
      */
     private static boolean canServeShard(ObservedNode node) {
         return node.isUp()
-                && node.reportedState()
-                        .filter(nodeState ->
-                                nodeState.role() == NodeRole.PRIMARY ? !nodeState.isUnverified() : nodeState.synced())
-                        .isPresent();
+                && node.reports(nodeState ->
+                        nodeState.role() == NodeRole.PRIMARY ? !nodeState.isUnverified() : nodeState.synced());
     }
 
     private void probe() {

@@ -324,7 +324,7 @@ final class SwitchoverRun extends PromotionRun {
         ObservedNode old = context.observed(oldPrimary);
         return context.observed(candidate).isDown()
                 && old.isUpAs(NodeRole.PRIMARY)
-                && old.reportedState().filter(v -> driver.ownsShard(shard, v)).isPresent()
+                && old.reports(v -> driver.ownsShard(shard, v))
                 && !hasLostItsData(old);
     }
 
@@ -378,9 +378,7 @@ final class SwitchoverRun extends PromotionRun {
     private boolean isDemoted(ObservedNode old) {
         return old.isUpAs(NodeRole.REPLICA)
                 && (driver.keepsRoleOnRestart() || !context.view(shard).isPrimaryUnverified())
-                && old.reportedState()
-                        .filter(v -> v.primary().equals(Optional.of(candidate.id())))
-                        .isPresent();
+                && old.reports(v -> v.primary().equals(Optional.of(candidate.id())));
     }
 
     /**
@@ -392,20 +390,15 @@ final class SwitchoverRun extends PromotionRun {
         long settledMillis = context.options().leases().fencedAfterNanos() / 1_000_000 + 1;
         return context.now().millisSince(pauseSentNanos) > timeoutMillis + settledMillis
                 && old.isUpAs(NodeRole.PRIMARY)
-                && old.reportedState().filter(v -> driver.ownsShard(shard, v)).isPresent()
+                && old.reports(v -> driver.ownsShard(shard, v))
                 && !(hasLostItsData(old)
                         && context.now().millisSince(pauseSentNanos) < SilentCandidate.WAIT_FOR_DATA_MILLIS);
     }
 
     /** Returns whether the old primary has restarted empty, while the candidate still has keys. */
     private boolean hasLostItsData(ObservedNode old) {
-        return old.reportedState()
-                        .filter(v -> v.fullSyncBlocked() && v.keys() == 0)
-                        .isPresent()
-                && context.observed(candidate)
-                        .reportedState()
-                        .filter(v -> v.keys() > 0)
-                        .isPresent();
+        return old.reports(v -> v.fullSyncBlocked() && v.keys() == 0)
+                && context.observed(candidate).reports(v -> v.keys() > 0);
     }
 
     private void rollBack(AbortCode code, String reason) {

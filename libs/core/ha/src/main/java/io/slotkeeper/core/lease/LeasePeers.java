@@ -146,10 +146,8 @@ final class LeasePeers {
         return context.now().nanos() - droppedNanos.get(replica.id()) >= leaseNanos()
                 && view.primary().isUp()
                 && replica.isUp()
-                && replica.reportedState()
-                        .filter(state -> state.primary()
-                                .equals(Optional.of(view.primary().id())))
-                        .isPresent()
+                && replica.reports(state ->
+                        state.primary().equals(Optional.of(view.primary().id())))
                 && replica.timer().filter(TimerStatus::isOverdue).isEmpty();
     }
 

@@ -106,7 +106,7 @@ final class LeaseTimers {
         long millis = Math.max(MIN_PROBE_MILLIS, Math.min(MAX_PROBE_MILLIS, timer.millis() / 2));
         ShardView view = context.view(shard);
         context.detector().suspect(shard.primary().agent(), millis, context.now());
-        context.send(shard.primary(), "", 0, new AgentCommand.Report(), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {});
+        context.ask(shard.primary(), new AgentCommand.Report(), TIMEOUT_MILLIS, outcome -> {});
         SilentNodeProbe.start(context, view, view.primary(), Optional.of((int) millis));
         context.emit(new Effect.WakeUp(millis + PROBE_REPORT_MILLIS));
     }

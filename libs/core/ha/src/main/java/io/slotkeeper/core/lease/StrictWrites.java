@@ -98,10 +98,7 @@ public final class StrictWrites {
      * so the replicas' agents are consulted too. Writes must not depend on a standby.
      */
     private boolean hasReplicaInSync(ShardView view) {
-        boolean counted = view.primary()
-                .reportedState()
-                .filter(v -> v.replicaRequirement().goodReplicas() > 0)
-                .isPresent();
+        boolean counted = view.primary().reports(v -> v.replicaRequirement().goodReplicas() > 0);
         return counted
                 && !view.replicas().stream()
                         .allMatch(replica -> context.eligibility().isStandby(replica)

@@ -32,6 +32,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -294,6 +295,11 @@ public final class LoopContext extends ClusterModel {
         emit(new Effect.Send(node.agent(), address, command, timeoutMillis));
     }
 
+    /** Like {@link #send}, for a command that is harmless at any shard epoch and at any time. */
+    public void ask(Node node, OutboundCommand command, long timeoutMillis, Consumer<CommandOutcome> callback) {
+        send(node, "", 0, command, Long.MAX_VALUE, timeoutMillis, callback);
+    }
+
     /** Wraps the callback to track side effects of the command that node reports do not show. */
     private Consumer<CommandOutcome> trackSideEffects(
             Node node, AgentCommand command, Consumer<CommandOutcome> callback) {
@@ -336,10 +342,7 @@ public final class LoopContext extends ClusterModel {
         return Stream.concat(
                 state().nodes().values().stream()
                         .filter(node -> state().map().shardOf(node.id()).isPresent()
-                                || observed(node)
-                                        .reportedState()
-                                        .filter(nodeState -> nodeState.knownNodes() > 1)
-                                        .isPresent())
+                                || observed(node).reports(nodeState -> nodeState.knownNodes() > 1))
                         .map(Node::id),
                 state().membership().departed());
     }
@@ -388,5 +391,67 @@ public final class LoopContext extends ClusterModel {
      */
     public long nextNumber() {
         return nextNumber++;
+    }
+
+    /**
+     * Tracks the requests that are waiting for an answer from this coordinator, and the records that they wait for. Answers
+     * a request with {@code OUTCOME_UNKNOWN} if its proposal fails, or if the leadership ends before the answer.
+     */
+    private static final class PendingRequests {
+        private static final String RETRY_ADVICE = "; check `slotkeeper status` before you repeat the request";
+
+        private final Set<Long> pending = new LinkedHashSet<>();
+        private final Map<String, Awaited> awaited = new HashMap<>();
+
+        /** A request whose record is being committed, and the callback to run when the record is applied. */
+        private record Awaited(long requestId, Consumer<ApplyOutcome> callback) {}
+
+        void onRequest(long requestId) {
+            pending.add(requestId);
+        }
+
+        void onAnswered(long requestId) {
+            pending.remove(requestId);
+        }
+
+        static Effect.Answer refusal(long requestId, RefusalCode code, String text) {
+            return new Effect.Answer(requestId, new Result.Refused(code, text));
+        }
+
+        void await(long requestId, String subject, Consumer<ApplyOutcome> callback) {
+            awaited.put(subject, new Awaited(requestId, callback));
+        }
+
+        void onApplied(SlotMapRecord record, ApplyOutcome outcome) {
+            Awaited request = awaited.remove(record.subject());
+            if (request != null) {
+                request.callback.accept(outcome);
+            }
+        }
+
+        /**
+         * Returns the answer for the request that was waiting for a failed proposal, if any. The record may still have been
+         * committed.
+         */
+        List<Effect.Answer> onProposalFailed(SlotMapRecord record, String reason) {
+            Awaited request = awaited.remove(record.subject());
+            return request == null
+                    ? List.of()
+                    : List.of(refusal(
+                            request.requestId,
+                            RefusalCode.OUTCOME_UNKNOWN,
+                            "the request may or may not have been committed (" + reason + ")" + RETRY_ADVICE));
+        }
+
+        /** Returns the answers for all requests that are still pending when the leadership ends. */
+        List<Effect.Answer> abandonAll() {
+            return pending.stream()
+                    .map(requestId -> refusal(
+                            requestId,
+                            RefusalCode.OUTCOME_UNKNOWN,
+                            "this coordinator lost the leadership; the next leader will complete or roll back any change in progress"
+                                    + RETRY_ADVICE))
+                    .toList();
+        }
     }
 }

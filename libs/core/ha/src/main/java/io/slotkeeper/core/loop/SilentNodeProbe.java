@@ -50,7 +50,7 @@ public final class SilentNodeProbe {
 
     private static void send(
             LoopContext context, Node witness, AgentCommand.ProbeNode probe, Consumer<Presence> callback) {
-        context.send(witness, "", 0, probe, Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
+        context.ask(witness, probe, TIMEOUT_MILLIS, outcome -> {
             ObservedWrites.fromStats(outcome.stats())
                     .ifPresent(writes -> context.onWritesObserved(probe.node().id(), writes));
             if (outcome.report().isPresent()) {

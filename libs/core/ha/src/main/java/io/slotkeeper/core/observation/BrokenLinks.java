@@ -48,18 +48,17 @@ final class BrokenLinks {
     private static boolean isConnected(ShardView view, ObservedNode replica) {
         return view.shard().state().isManaged()
                 ? replica.follows(view.primary().id())
-                : replica.reportedState().filter(ReportedNodeState::linkUp).isPresent();
+                : replica.reports(ReportedNodeState::linkUp);
     }
 
     /** Returns the replica's updated entry, or null for a new replica. The first full sync is not an outage, because the
      * replica has never been connected.
      */
     private static Outage updatedOutage(ObservedNode replica, Outage known, Moment now) {
-        boolean hadData =
-                replica.reportedState().filter(ReportedNodeState::synced).isPresent()
-                        || replica.data()
-                                .filter(data -> !data.linkDownReason().isEmpty())
-                                .isPresent();
+        boolean hadData = replica.reports(ReportedNodeState::synced)
+                || replica.data()
+                        .filter(data -> !data.linkDownReason().isEmpty())
+                        .isPresent();
         return known == null && !hadData
                 ? null
                 : new Outage(known == null ? now.nanos() : known.sinceNanos, now.nanos());

@@ -85,10 +85,7 @@ public final class LostShards {
 
     private void recover(ShardView view) {
         boolean back = view.primary().isUpAs(NodeRole.PRIMARY)
-                && view.primary()
-                        .reportedState()
-                        .filter(v -> v.slots().isEmpty())
-                        .isPresent();
+                && view.primary().reports(v -> v.slots().isEmpty());
         if (!back) {
             return;
         }

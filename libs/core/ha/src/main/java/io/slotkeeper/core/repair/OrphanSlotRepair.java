@@ -134,9 +134,7 @@ final class OrphanSlotRepair {
         ObservedNode primary = context.observed(shard.primary());
         return shard.state() == ShardState.ACTIVE
                 && primary.isUpAs(NodeRole.PRIMARY)
-                && primary.reportedState()
-                        .filter(nodeState -> nodeState.slots().contains(slot))
-                        .isPresent();
+                && primary.reports(nodeState -> nodeState.slots().contains(slot));
     }
 
     /**

@@ -3,16 +3,18 @@ package io.slotkeeper.core.repair;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
-import io.slotkeeper.core.loop.LossEvents;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.raftlog.DecisionRecorded;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Reports a primary that has restarted and continues with the data from its own disk. No election records that in the
@@ -26,13 +28,15 @@ final class RestartedPrimaries {
     private static final String CODE = "PRIMARY_RESTARTED";
 
     private final LoopContext context;
-    private final LossEvents lossEvents;
+
+    /** The last proposed event, by shard ID. */
+    private final Map<String, DecisionRecorded> proposed = new HashMap<>();
+
     /** By shard, the run ID of a primary that was already running before Slotkeeper was responsible for its writes. */
     private final Map<String, String> initialRunIds = new HashMap<>();
 
     RestartedPrimaries(LoopContext context) {
         this.context = context;
-        this.lossEvents = new LossEvents(context, CODE);
     }
 
     /** Reports a restarted primary once it accepts writes. */
@@ -44,10 +48,7 @@ final class RestartedPrimaries {
                 || shard.state() == ShardState.FORMING
                 || shard.slots().isEmpty()) {
             initialRunIds.put(shard.id(), primary.runId());
-        } else if (primary.isUp()
-                && primary.reportedState()
-                        .filter(current -> !current.refusesWrites())
-                        .isPresent()) {
+        } else if (primary.isUp() && primary.reports(current -> !current.refusesWrites())) {
             report(shard, primary);
         }
     }
@@ -64,7 +65,7 @@ final class RestartedPrimaries {
         }
         Optional<ReportedNodeState> previous = before.filter(
                 former -> former.role() == NodeRole.PRIMARY && !former.runId().equals(current.runId()));
-        return lossEvents.ensureCommitted(
+        return ensureCommitted(
                 shard.id(),
                 current.runId(),
                 () -> primary.name() + " has restarted, and " + ShardNames.of(shard)
@@ -90,5 +91,28 @@ final class RestartedPrimaries {
         return current.resumePoint().replicationId().equals(former.replicationId()) && missing > 0
                 ? keys + "; the " + missing + " bytes of its replication stream after its last RDB are lost."
                 : keys + "; writes that it had not saved, if there were any, are lost.";
+    }
+
+    /**
+     * Returns whether the history already has the event for the given process. Proposes the event if it does not. An ordinary
+     * event is dropped if its proposal fails, but this one is proposed until it is committed. It names the run ID, so that a
+     * new leader can find it.
+     */
+    private boolean ensureCommitted(String shard, String runId, Supplier<String> text) {
+        String suffix = " (run id " + runId + ")";
+        if (context.state().history().stream()
+                .anyMatch(entry -> entry.code().equals(CODE)
+                        && entry.shard().equals(shard)
+                        && entry.text().endsWith(suffix))) {
+            return true;
+        }
+        DecisionRecorded last = proposed.get(shard);
+        if (last == null || !context.isProposing(last.subject())) {
+            DecisionRecorded event = new DecisionRecorded(
+                    shard, CODE, text.get() + suffix, context.now().epochMillis());
+            proposed.put(shard, event);
+            context.recordEvent(Effect.ReportEvent.Level.WARNING, shard, CODE, event.text());
+        }
+        return false;
     }
 }

@@ -189,9 +189,7 @@ final class StaleSlotViews {
                 && context.state().election(shard.id()).isEmpty()
                 && !context.isBlacklisted(shard.primary())
                 && primary.isUpAs(NodeRole.PRIMARY)
-                && primary.reportedState()
-                        .filter(nodeState -> nodeState.slots().equals(shard.slots()))
-                        .isPresent();
+                && primary.reports(nodeState -> nodeState.slots().equals(shard.slots()));
     }
 
     private Optional<Long> digest(Node node) {

@@ -22,7 +22,7 @@ import java.util.OptionalInt;
  * wait for them. The Raft log names a barred replica only while the bar is in place:
  *
  * <ol>
- *   <li>A {@link CheckpointRound} has the primary set the bar, and then commits the replicas' names.
+ *   <li>A checkpoint round of {@link InSyncSets} has the primary set the bar, and then commits the replicas' names.
  *   <li>When a barred replica is back, or any server needs a full sync, a checkpoint without the names is committed. Only then
  *       does the primary lift the bar.
  * </ol>

@@ -138,7 +138,7 @@ final class ReplicaTracker {
     }
 
     /**
-     * Returns the plan for a {@link CheckpointRound}, unless the committed checkpoint is as good.
+     * Returns the plan for a checkpoint round, unless the committed checkpoint is as good.
      *
      * @param barring whether the round would bar a replica, which makes it worthwhile
      */

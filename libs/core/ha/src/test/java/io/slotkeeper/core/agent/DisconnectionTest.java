@@ -2,6 +2,7 @@ package io.slotkeeper.core.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.agent.ProcessTracker.Disconnection;
 import io.slotkeeper.core.detect.ProcessEvidence;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,6 +2,7 @@ package io.slotkeeper.core.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.agent.ProcessTracker.SilenceTracker;
 import org.junit.jupiter.api.Test;
 
 class SilenceTrackerTest {

@@ -12,6 +12,7 @@ import static io.slotkeeper.core.diagnosis.Views.up;
 import static io.slotkeeper.core.diagnosis.Views.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.diagnosis.Action;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardAnalyzer;
 import io.slotkeeper.core.diagnosis.ShardView;
@@ -44,7 +45,7 @@ class FailoverPlannerTest {
 
         assertThat(promote.candidate().id()).isEqualTo(Samples.id(3));
         assertThat(promote.estimatedLossBytes()).isEqualTo(10);
-        assertThat(promote.fenceFirst()).isFalse();
+        assertThat(promote.finding().code().action()).isEqualTo(Action.PROMOTE);
     }
 
     /** The replica may be out of memory because it received the latest writes. */
@@ -67,8 +68,8 @@ class FailoverPlannerTest {
      */
     @Test
     void aLeaderWithoutAHeartbeatFromThePrimaryPromotesNoFlushedReplica() {
-        ObservedNode withoutHeartbeat =
-                new ObservedNode(Samples.node(1), Optional.empty(), false, true, Optional.of(false), Optional.empty());
+        ObservedNode withoutHeartbeat = Views.withoutDetails(
+                Samples.node(1), Optional.empty(), false, true, Optional.of(false), Optional.empty());
         ObservedNode emptied = observed(2, ProcessState.UP, with(nodeState(2), "history", 0, 1));
         ObservedNode neverWrittenTo = observed(2, ProcessState.UP, with(nodeState(2), "history", 0, 0));
 
@@ -80,8 +81,8 @@ class FailoverPlannerTest {
 
     @Test
     void aNewLeaderWaitsForAllReplicasUnlessOneHasAllData() {
-        ObservedNode withoutHeartbeat =
-                new ObservedNode(Samples.node(3), Optional.empty(), false, false, Optional.empty(), Optional.empty());
+        ObservedNode withoutHeartbeat = Views.withoutDetails(
+                Samples.node(3), Optional.empty(), false, false, Optional.empty(), Optional.empty());
 
         assertThat(skip(shard(down(1), at(2, 990), withoutHeartbeat), NO_OBSTACLES))
                 .isEqualTo(SkipReason.REPLICA_AWAITED);
@@ -141,7 +142,7 @@ class FailoverPlannerTest {
     void hungPrimaryIsKilledFirstOrLeftAlone() {
         ObservedNode hung = observed(1, ProcessState.HUNG, nodeState(1));
         Decision.Promote promote = (Decision.Promote) decide(shard(hung, up(2)), NO_OBSTACLES);
-        assertThat(promote.fenceFirst()).isTrue();
+        assertThat(promote.finding().code().action()).isEqualTo(Action.FENCE_AND_PROMOTE);
 
         assertThat(skip(shard(unkillable(hung), up(2)), NO_OBSTACLES)).isEqualTo(SkipReason.CANNOT_FENCE);
         assertThat(decide(shard(observed(1, ProcessState.BUSY, nodeState(1)), up(2)), NO_OBSTACLES))

@@ -202,7 +202,7 @@ class ConfirmedWritesTest {
                 SlotSet.empty(),
                 false,
                 Optional.of(checkpoint),
-                CommittedData.NONE);
+                Views.NOTHING_COMMITTED);
     }
 
     private static ObservedNode replica(int number, String replicationId, long offset) {
@@ -221,6 +221,7 @@ class ConfirmedWritesTest {
                 NodeProblem.NONE,
                 GuardStatus.NONE,
                 Optional.of(Views.nodeState(3)));
-        return new ObservedNode(Samples.node(3), Optional.of(report), true, false, Optional.empty(), Optional.empty());
+        return Views.withoutDetails(
+                Samples.node(3), Optional.of(report), true, false, Optional.empty(), Optional.empty());
     }
 }

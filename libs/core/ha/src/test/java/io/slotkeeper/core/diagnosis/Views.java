@@ -1,6 +1,7 @@
 package io.slotkeeper.core.diagnosis;
 
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
@@ -14,12 +15,16 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.protocol.WriteObstacle;
+import io.slotkeeper.core.raftlog.DataBounds;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
 
 /** Builds observed nodes and reported states for shard s1, which has primary 1 and replicas 2 and 3. */
 public final class Views {
+    static final CommittedData NOTHING_COMMITTED =
+            new CommittedData(Optional.empty(), DataBounds.NONE, offset -> false, 0, 0);
+
     private Views() {}
 
     public static ObservedNode up(int number) {
@@ -38,13 +43,13 @@ public final class Views {
     /** Returns a node whose agent now manages another node at another address. */
     public static ObservedNode agentMoved(int number) {
         AgentReport report = Samples.report(9, "i1", 1, ProcessState.UP, nodeState(9));
-        return new ObservedNode(
+        return withoutDetails(
                 Samples.node(number), Optional.of(report), true, false, Optional.empty(), Optional.empty());
     }
 
     public static ObservedNode observed(int number, ProcessState process, ReportedNodeState nodeState) {
         AgentReport report = Samples.report(number, "i1", 1, process, nodeState);
-        return new ObservedNode(
+        return withoutDetails(
                 Samples.node(number), Optional.of(report), true, false, Optional.empty(), Optional.empty());
     }
 
@@ -61,12 +66,12 @@ public final class Views {
                 NodeProblem.WRONG_PASSWORD,
                 r.guardStatus(),
                 Optional.empty());
-        return new ObservedNode(
+        return withoutDetails(
                 Samples.node(number), Optional.of(refused), true, false, Optional.empty(), Optional.empty());
     }
 
     public static ObservedNode silent(int number, Boolean reachable) {
-        return new ObservedNode(
+        return withoutDetails(
                 Samples.node(number),
                 up(number).report(),
                 false,
@@ -78,7 +83,7 @@ public final class Views {
     /** Returns a copy whose agent had no lease yet at the time of its last heartbeat. */
     public static ObservedNode withoutLeaseEnforcement(ObservedNode s) {
         AgentReport r = s.report().orElseThrow();
-        return new ObservedNode(
+        return withoutDetails(
                 s.node(),
                 Optional.of(r.with(r.guardStatus().withoutLeaseEnforcement())),
                 s.agentAlive(),
@@ -90,13 +95,13 @@ public final class Views {
     /** Returns a running replica whose link is up, with the result of its agent's probe of the primary. */
     public static ObservedNode probedPrimary(int number, boolean reached) {
         ObservedNode s = up(number);
-        return new ObservedNode(s.node(), s.report(), true, false, Optional.empty(), Optional.of(reached));
+        return withoutDetails(s.node(), s.report(), true, false, Optional.empty(), Optional.of(reached));
     }
 
     /** Returns a copy whose agent is not allowed to kill the process. */
     public static ObservedNode unkillable(ObservedNode s) {
         AgentReport weak = s.report().orElseThrow().with(GuardStatus.NONE);
-        return new ObservedNode(s.node(), Optional.of(weak), true, false, Optional.empty(), Optional.empty());
+        return withoutDetails(s.node(), Optional.of(weak), true, false, Optional.empty(), Optional.empty());
     }
 
     /** Returns a copy with the given data report. */
@@ -290,6 +295,37 @@ public final class Views {
 
     public static ShardView shard(ShardState state, ObservedNode primary, ObservedNode... replicas) {
         return new ShardView(
-                Samples.s1().withState(state), primary, List.of(replicas), SlotSet.empty(), SlotSet.empty(), false);
+                Samples.s1().withState(state),
+                primary,
+                List.of(replicas),
+                SlotSet.empty(),
+                SlotSet.empty(),
+                false,
+                Optional.empty(),
+                NOTHING_COMMITTED);
+    }
+
+    /** Returns a node about whose data and condition nothing is known. */
+    public static ObservedNode withoutDetails(
+            Node node,
+            Optional<AgentReport> report,
+            boolean agentAlive,
+            boolean agentLost,
+            Optional<Boolean> reachable,
+            Optional<Boolean> seesPrimary) {
+        return new ObservedNode(
+                node,
+                report,
+                agentAlive,
+                agentLost,
+                reachable,
+                seesPrimary,
+                0,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                false,
+                false,
+                CrossCheck.NOT_NEEDED);
     }
 }

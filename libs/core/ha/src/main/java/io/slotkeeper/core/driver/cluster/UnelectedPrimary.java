@@ -48,9 +48,7 @@ final class UnelectedPrimary {
                 .flatMap(ReportedNodeState::primary)
                 .flatMap(view::replica)
                 .filter(replica -> replica.isUp()
-                        && replica.reportedState()
-                                .filter(v -> v.isPrimaryOf(view.shard().slots()))
-                                .isPresent());
+                        && replica.reports(v -> v.isPrimaryOf(view.shard().slots())));
     }
 
     private static Optional<ObservedNode> takerOfSlots(LoopContext context, ShardView view) {

@@ -9,6 +9,7 @@ import static io.slotkeeper.core.diagnosis.Views.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.driver.cluster.ClusterShardDriver.MissingPrimary;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.ProcessState;
 import org.junit.jupiter.api.Test;
