@@ -2,6 +2,7 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The parameter of a test says whether the unrelated data has a history marker. */
@@ -64,6 +66,27 @@ class ForeignDataScenarioTest {
         ForeignData.sync(primary.node(), marked);
         cluster.redis().standalone().replicaOfNoOne(primary.node());
         cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, GROUP, Optional.empty(), 1000));
+        cluster.run(10_000);
+
+        assertReplaced();
+    }
+
+    /** The guard is open while the primary serves a full sync or a backup. Its own sync takes longer than a probe. */
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aPrimaryThatWasMadeAReplicaWhileItsGuardWasOpenIsReplaced(boolean marked, boolean promotedAgain) {
+        cluster.stopCoordinators();
+        primary.node().setSyncGuard(SyncGuard.OPEN);
+        primary.node().follow(NodeId.ofAddress("unrelated", 6379));
+        cluster.run(200);
+        // X        assertThat(primary.node().syncHeld).isTrue();
+
+        ForeignData.sync(primary.node(), marked);
+        if (promotedAgain) {
+            cluster.redis().standalone().replicaOfNoOne(primary.node());
+        }
+        cluster.run(300);
+        cluster.healNetwork();
         cluster.run(10_000);
 
         assertReplaced();

@@ -16,6 +16,7 @@ import java.util.Optional;
  * group member       ON_DEMAND          it is or was a replica without a command   UNVERIFIED
  * any node           BARRED             it is or was a replica                     UNVERIFIED
  * group primary      FENCED             it was a replica between two probes        UNVERIFIED
+ * group member       OPEN               it had a lease, and is or was a replica    UNVERIFIED
  * group primary      FENCED, ON_DEMAND  it has a lease, and a sync is requested    OPEN
  * group primary      FENCED, OPEN       it has a lease, and no sync is requested   ON_DEMAND
  * group replica      any other          it is in sync, and a tool wants an RDB     OPEN
@@ -29,6 +30,9 @@ public final class SyncGuardPolicy {
 
     /** The last state of the current process as a primary, if it has accepted writes. */
     private Optional<ReportedNodeState> serving = Optional.empty();
+
+    /** Whether that process had a lease then. The primary of an observed group has none, and others may demote it. */
+    private boolean servedUnderLease;
 
     /**
      * What the agent has read from its node.
@@ -64,16 +68,18 @@ public final class SyncGuardPolicy {
         // Once the leader has to verify a new stream, the agent must not object to that stream again.
         if (!node.fenced() || (serving.isPresent() && node.syncGuard().awaitsLeader())) {
             serving = Optional.of(node);
+            servedUnderLease = view.leased;
         }
         return ofPrimary(view);
     }
 
-    /** Returns whether the node's syncs are blocked by a primary's guard that can open without a comparison of the data. */
-    private static boolean opensUnverified(ReportedNodeState node) {
+    /** Returns whether the node has a primary's guard, which is open or can open without a comparison of the data. */
+    private boolean opensUnverified(ReportedNodeState node) {
         return switch (node.syncGuard()) {
             case ON_DEMAND, BARRED -> true;
             case FENCED -> node.isStandalone() && node.role() == NodeRole.PRIMARY;
-            case OPEN, UNVERIFIED, ELECTED -> false;
+            case OPEN -> node.isStandalone() && serving.isPresent() && servedUnderLease;
+            case UNVERIFIED, ELECTED -> false;
         };
     }
 
