@@ -1,10 +1,10 @@
 package io.slotkeeper.cli;
 
-import io.slotkeeper.cli.process.AgentSettings;
-import io.slotkeeper.cli.process.CoordinatorSettings;
-import io.slotkeeper.cli.process.HostAgentSettings;
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.bus.BusOptions;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.StartingServer;
+import io.slotkeeper.coordinator.CoordinatorOptions;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -35,30 +35,21 @@ public record CommandRun(int code, String out, String err) {
         return of(Map.of(), args);
     }
 
-    /** Fails every start with the settings as the exception message, so that tests can read the settings. */
+    /** Fails every start with the options as the exception message, so that tests can read them. */
     private static final class RefusingLauncher implements ProcessLauncher {
         @Override
-        public StartingServer startHostAgent(HostAgentSettings settings) {
-            throw new AssertionError("no host agent may start");
+        public StartingServer startCoordinator(CoordinatorOptions options) {
+            return failed(options);
         }
 
         @Override
-        public StartingServer startCoordinator(CoordinatorSettings settings) {
-            return failed(settings);
+        public StartingServer startAgents(BusOptions member, List<AgentOptions> agents) {
+            return failed(member + " " + agents);
         }
 
-        @Override
-        public StartingServer startAgent(AgentSettings settings) {
-            return failed(settings);
-        }
-
-        @Override
-        public StartingServer startAgents(List<AgentSettings> settings) {
-            return failed(settings);
-        }
-
-        private static StartingServer failed(Object settings) {
-            return StartingServer.of(CompletableFuture.failedFuture(new IllegalStateException(settings.toString())));
+        private static StartingServer failed(Object options) {
+            return new StartingServer(
+                    CompletableFuture.failedFuture(new IllegalStateException(options.toString())), () -> {});
         }
     }
 }

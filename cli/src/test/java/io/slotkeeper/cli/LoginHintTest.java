@@ -2,7 +2,7 @@ package io.slotkeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.cli.process.ValidatingLauncher;
+import io.slotkeeper.cli.process.DefaultLauncher;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.io.PrintWriter;
@@ -33,7 +33,7 @@ class LoginHintTest {
 
     private static String report(String name, String message) {
         StringWriter err = new StringWriter();
-        CommandLine command = Cli.of(Map.of(), new ValidatingLauncher(), new String[] {name})
+        CommandLine command = Cli.of(Map.of(), new DefaultLauncher(), new String[] {name})
                 .commandLine()
                 .getSubcommands()
                 .get(name)

@@ -2,12 +2,12 @@ package io.slotkeeper.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.bus.BusOptions;
 import io.slotkeeper.cli.Cli;
-import io.slotkeeper.cli.process.AgentSettings;
-import io.slotkeeper.cli.process.CoordinatorSettings;
-import io.slotkeeper.cli.process.HostAgentSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.StartingServer;
+import io.slotkeeper.coordinator.CoordinatorOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +22,8 @@ import org.yaml.snakeyaml.Yaml;
 
 /** Reads {@code compose.yaml} as Compose does, and parses its commands as the programs in the images do. */
 class ComposeTest {
-    private final List<CoordinatorSettings> coordinators = new ArrayList<>();
-    private final List<AgentSettings> agents = new ArrayList<>();
+    private final List<CoordinatorOptions> coordinators = new ArrayList<>();
+    private final List<AgentOptions> agents = new ArrayList<>();
 
     @Test
     void allServicesFindEachOther() throws IOException {
@@ -37,10 +37,10 @@ class ComposeTest {
             Map<String, Object> agent = services.get("a" + i);
             start("agent", agent);
             assertThat(agent).containsEntry("network_mode", "service:h" + i).containsEntry("pid", "service:h" + i);
-            assertThat(agents.get(i - 1).node().redis()).isEqualTo(address(services.get("h" + i)) + ":6379");
+            assertThat(agents.get(i - 1).redis()).hasToString(address(services.get("h" + i)) + ":6379");
         }
         assertThat(coordinators).allSatisfy(each -> assertThat(each.peers()).isEqualTo(peers));
-        assertThat(agents).extracting(AgentSettings::zone).containsOnly("a", "b", "c");
+        assertThat(agents).extracting(AgentOptions::zone).containsOnly("a", "b", "c");
     }
 
     @Test
@@ -77,30 +77,21 @@ class ComposeTest {
     /** A launcher that records the settings and starts nothing. */
     private final class RecordingLauncher implements ProcessLauncher {
         @Override
-        public StartingServer startCoordinator(CoordinatorSettings settings) {
+        public StartingServer startCoordinator(CoordinatorOptions settings) {
             coordinators.add(settings);
             return notStarted();
         }
 
         @Override
-        public StartingServer startAgent(AgentSettings settings) {
-            agents.add(settings);
-            return notStarted();
-        }
-
-        @Override
-        public StartingServer startHostAgent(HostAgentSettings settings) {
-            throw new AssertionError("the Compose file has no host agent");
-        }
-
-        @Override
-        public StartingServer startAgents(List<AgentSettings> settings) {
+        public StartingServer startAgents(BusOptions member, List<AgentOptions> options) {
+            agents.addAll(options);
             return notStarted();
         }
 
         private static StartingServer notStarted() {
-            return StartingServer.of(
-                    CompletableFuture.failedFuture(new IllegalStateException("the test only parses the command")));
+            return new StartingServer(
+                    CompletableFuture.failedFuture(new IllegalStateException("the test only parses the command")),
+                    () -> {});
         }
     }
 }

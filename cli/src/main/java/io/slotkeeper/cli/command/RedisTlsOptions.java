@@ -1,7 +1,11 @@
 package io.slotkeeper.cli.command;
 
 import io.slotkeeper.agent.node.RedisTls;
-import io.slotkeeper.cli.process.TlsFiles;
+import io.slotkeeper.agent.node.TlsIdentity;
+import io.slotkeeper.cli.config.FlagFiles;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.net.PemCertificates;
 import io.slotkeeper.transfer.node.NodeAccess;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -37,8 +41,22 @@ public final class RedisTlsOptions {
         return redisCertFile != null;
     }
 
+    /** Validates the flags and their files, and returns the settings; empty without {@code --redis-tls}. */
     public Optional<RedisTls> tls() {
-        return TlsFiles.check(redisTls, redisCaFile, redisCertFile, redisKeyFile);
+        if (!redisTls && (redisCaFile != null || redisCertFile != null || redisKeyFile != null)) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "--redis-ca-file, --redis-cert-file and --redis-key-file need --redis-tls. Add that flag, or remove them.");
+        }
+        if (redisTls && redisCaFile == null) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--redis-tls needs --redis-ca-file, the CA that issued the nodes' certificates.");
+        }
+        FlagFiles.check("--redis-ca-file", redisCaFile, PemCertificates::read);
+        Optional<TlsIdentity> identity = FlagFiles.identity(
+                        "--redis-cert-file", redisCertFile, "--redis-key-file", redisKeyFile)
+                .map(files -> new TlsIdentity(files.certificate(), files.key()));
+        return Optional.ofNullable(redisCaFile).map(ca -> new RedisTls(ca, identity));
     }
 
     /** Returns the credentials and TLS context for a command that connects to the nodes directly. */

@@ -29,10 +29,10 @@ public final class BackupFile {
      * @return the restored slot map version
      * @throws CommandFailure if the file is not a backup, or the directory is not empty
      */
-    public static long restore(Path file, CoordinatorSettings settings) {
+    public static long restore(Path file, ConsensusOptions coordinator) {
         ClusterState state = read(file);
         try {
-            LogBackup.restore(new ConsensusOptions(settings.id(), settings.peers(), settings.dataDir()), state);
+            LogBackup.restore(coordinator, state);
         } catch (DataDirectoryException e) {
             throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
         }

@@ -1,107 +1,25 @@
 package io.slotkeeper.cli.process;
 
-import io.slotkeeper.bus.access.ClusterRole;
-import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.agent.Agent;
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.bus.BusOptions;
+import io.slotkeeper.bus.ClusterBus;
+import io.slotkeeper.bus.HazelcastBus;
+import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.coordinator.Coordinator;
 import io.slotkeeper.coordinator.CoordinatorOptions;
-import io.slotkeeper.core.options.ControlOptions;
-import io.slotkeeper.core.options.Policies;
-import io.slotkeeper.core.options.ShardLoss;
-import io.slotkeeper.core.plan.ClusterSettings;
+import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Starts the real coordinator and agents. */
 public final class DefaultLauncher implements ProcessLauncher {
-    /**
-     * The system property for the number of JIT warm-up rounds. With 0, a coordinator needs half the CPU time to start,
-     * but its first failovers are slower.
-     */
-    private static final String WARM_UP_ROUNDS = "slotkeeper.warm-up-rounds";
-
     @Override
-    public StartingServer startCoordinator(CoordinatorSettings settings) {
-        try {
-            Coordinator.Start start = Coordinator.starting(options(settings));
-            CompletableFuture<RunningServer> server = start.future()
-                    .map(DefaultLauncher::asRunningServer)
-                    .toCompletionStage()
-                    .toCompletableFuture();
-            return new StartingServer(server, start.cancel());
-        } catch (IllegalArgumentException e) {
-            return usageFailure(e);
-        }
-    }
-
-    @Override
-    public StartingServer startAgent(AgentSettings settings) {
-        return startAgents(List.of(settings));
-    }
-
-    @Override
-    public StartingServer startAgents(List<AgentSettings> settings) {
-        try {
-            return new AgentGroup(settings).start();
-        } catch (IllegalArgumentException e) {
-            return usageFailure(e);
-        }
-    }
-
-    @Override
-    public StartingServer startHostAgent(HostAgentSettings settings) {
-        try {
-            return new HostAgent(settings).start();
-        } catch (IllegalArgumentException e) {
-            return usageFailure(e);
-        }
-    }
-
-    static CoordinatorOptions options(CoordinatorSettings settings) {
-        CoordinatorSettings.ClusterSpec cluster = settings.cluster();
-        ControlOptions sized = ControlOptions.of(new ClusterSettings(
-                cluster.shards().orElse(CoordinatorSettings.ClusterSpec.DEFAULT_SHARDS), cluster.replicas()));
-        ControlOptions defaults = cluster.shards().isPresent() ? sized : sized.withAnyMode();
-        ControlOptions control = defaults.withFailover(defaults.failover()
-                        .withMinIntervalMillis(cluster.failoverMinInterval().toMillis())
-                        .withPromotePartitioned(cluster.fencing().promotePartitioned())
-                        .withPreference(
-                                cluster.preference().zone(),
-                                cluster.preference().failbackAfter().toMillis()))
-                .withWarmUpRounds(Integer.getInteger(WARM_UP_ROUNDS, defaults.warmUpRounds()))
-                .withAdopt(cluster.adopt())
-                .withPolicies(new Policies(
-                        cluster.fencing().writeSafety(),
-                        new ShardLoss(
-                                cluster.shardLoss().reassign(),
-                                cluster.shardLoss().after().toMillis()),
-                        cluster.drift().foreignChange(),
-                        cluster.drift().spares(),
-                        cluster.grouping(),
-                        cluster.fencing().uncleanRecovery(),
-                        cluster.backupMaxAge().toMillis(),
-                        cluster.shardLoss().disposable()))
-                .withMigration(cluster.migration())
-                .withLeaseMillis(cluster.fencing().lease().toMillis());
-        return new CoordinatorOptions(
-                settings.id(),
-                settings.membership().host(),
-                settings.ports().http(),
-                settings.membership().clusterPort(),
-                settings.membership().seeds(),
-                settings.peers(),
-                settings.dataDir(),
-                settings.ports().bridge(),
-                settings.ports().eventBus(),
-                settings.standbySite(),
-                settings.replacement(),
-                settings.drills(),
-                settings.access(),
-                settings.membership().identity(ClusterRole.COORDINATOR),
-                settings.topology(),
-                settings.notifications(),
-                control,
-                settings.clusterName());
+    public StartingServer startCoordinator(CoordinatorOptions options) {
+        Coordinator.Start start = Coordinator.starting(options);
+        return StartingServer.of(start.future().map(DefaultLauncher::asRunningServer), start.cancel());
     }
 
     private static RunningServer asRunningServer(Coordinator coordinator) {
@@ -123,7 +41,51 @@ public final class DefaultLauncher implements ProcessLauncher {
         };
     }
 
-    private static StartingServer usageFailure(IllegalArgumentException e) {
-        return StartingServer.of(CompletableFuture.failedFuture(new CommandFailure(ExitCode.USAGE, e.getMessage(), e)));
+    @Override
+    public StartingServer startAgents(BusOptions member, List<AgentOptions> agents) {
+        member.identity().ifPresent(ClusterIdentity::watch);
+        return StartingServer.of(
+                HazelcastBus.start(member).compose(bus -> new AgentGroup(bus, member.identity()).start(agents)),
+                () -> {});
+    }
+
+    /** The agents that share a Hazelcast member. */
+    private static final class AgentGroup implements RunningServer {
+        private final ClusterBus bus;
+        private final Optional<ClusterIdentity> identity;
+        private final List<Agent> agents = new ArrayList<>();
+        private final CompletableFuture<String> ended = new CompletableFuture<>();
+
+        AgentGroup(ClusterBus bus, Optional<ClusterIdentity> identity) {
+            this.bus = bus;
+            this.identity = identity;
+        }
+
+        Future<RunningServer> start(List<AgentOptions> options) {
+            for (AgentOptions each : options) {
+                Agent agent = new Agent(bus.vertx(), bus.transport(), each);
+                agent.dismissed()
+                        .onSuccess(dismissal -> ended.complete("Agent " + each.name() + " was dismissed by the leader: "
+                                + dismissal.text() + " [" + dismissal.code() + "]"));
+                agents.add(agent);
+            }
+            return Future.all(agents.stream().map(Agent::start).toList())
+                    .<RunningServer>map(this)
+                    .recover(failure -> bus.close().transform(_ -> Future.failedFuture(failure)));
+        }
+
+        @Override
+        public CompletableFuture<Void> stop() {
+            return Future.join(agents.stream().map(Agent::stop).toList())
+                    .transform(stopped -> bus.close())
+                    .onComplete(left -> identity.ifPresent(ClusterIdentity::close))
+                    .toCompletionStage()
+                    .toCompletableFuture();
+        }
+
+        @Override
+        public CompletableFuture<String> ended() {
+            return ended;
+        }
     }
 }

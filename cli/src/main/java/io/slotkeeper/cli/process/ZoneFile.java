@@ -16,15 +16,7 @@ public final class ZoneFile {
     private static final Logger LOG = LoggerFactory.getLogger(ZoneFile.class);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Path file;
-    private final Duration timeout;
-    private volatile boolean cancelled;
-    private volatile Runnable cancelStart = () -> {};
-
-    private ZoneFile(Path file, Duration timeout) {
-        this.file = file;
-        this.timeout = timeout;
-    }
+    private ZoneFile() {}
 
     /**
      * Waits on a separate thread until the file is not empty, then starts the server.
@@ -33,31 +25,18 @@ public final class ZoneFile {
      * @param start starts the server with the zone, which is empty if unknown
      */
     public static StartingServer waitFor(Path file, Duration timeout, Function<String, StartingServer> start) {
-        ZoneFile waiting = new ZoneFile(file, timeout);
-        CompletableFuture<StartingServer> started = new CompletableFuture<>();
-        Thread thread = new Thread(
-                () -> {
-                    StartingServer starting = start.apply(waiting.read());
-                    waiting.cancelStart = starting.cancelWait();
-                    if (waiting.cancelled) {
-                        starting.cancelWait().run();
-                    }
-                    started.complete(starting);
-                },
-                "zone-file");
-        thread.setUncaughtExceptionHandler((failed, failure) -> started.completeExceptionally(failure));
-        thread.start();
-        return new StartingServer(started.thenCompose(StartingServer::server), waiting::cancel);
+        CompletableFuture<Void> cancelled = new CompletableFuture<>();
+        CompletableFuture<StartingServer> started = CompletableFuture.supplyAsync(
+                () -> start.apply(read(file, timeout, cancelled)),
+                Thread.ofPlatform().name("zone-file")::start);
+        var _ = started.thenAcceptBoth(
+                cancelled, (starting, _) -> starting.cancelWait().run());
+        return new StartingServer(started.thenCompose(StartingServer::server), () -> cancelled.complete(null));
     }
 
-    private void cancel() {
-        cancelled = true;
-        cancelStart.run();
-    }
-
-    private String read() {
+    private static String read(Path file, Duration timeout, CompletableFuture<Void> cancelled) {
         long end = System.nanoTime() + timeout.toNanos();
-        while (!cancelled && System.nanoTime() < end) {
+        while (!cancelled.isDone() && System.nanoTime() < end) {
             try {
                 String zone = Files.readString(file).strip();
                 if (!zone.isEmpty()) {

@@ -1,22 +1,17 @@
 package io.slotkeeper.cli.quickstart;
 
 import io.slotkeeper.cli.ServerClassPath;
-import io.slotkeeper.cli.process.CoordinatorSettings.PreferenceSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
-import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.commandline.Terminal;
-import io.slotkeeper.coordinator.topology.TopologyOptions;
-import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.local.FreePorts;
-import io.slotkeeper.local.RedisProcessException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -41,9 +36,6 @@ public final class BuildCdsCommand implements Callable<Integer> {
 
     private static final int SHARDS = 2;
     private static final int NODES = 2 * SHARDS;
-
-    /** The offset of the agents' port from the first coordinator's membership port. */
-    private static final int AGENT_PORT_OFFSET = 10;
 
     @Spec
     CommandSpec spec;
@@ -76,25 +68,20 @@ public final class BuildCdsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         QuickstartConsole console = new QuickstartConsole(Terminal.of(spec));
-        Optional<ForkedAgentLauncher> forkedAgent = Optional.ofNullable(agentsArchive)
-                .map(file -> new ForkedAgentLauncher(launcher, file, FreePorts.reserve()));
-        QuickstartCluster cluster = new QuickstartCluster(
-                settings(), forkedAgent.map(ProcessLauncher.class::cast).orElse(launcher), console);
-        Thread shutdownHook = new Thread(cluster::close, "build-cds-close");
-        Runtime.getRuntime().addShutdownHook(shutdownHook);
+        Optional<ForkedAgent> forkedAgent = Optional.ofNullable(agentsArchive).map(ForkedAgent::new);
+        QuickstartCluster cluster = new QuickstartCluster(settings(), launcher, console);
+        forkedAgent.ifPresent(cluster::forkFirstAgent);
         try {
             cluster.start();
             new CdsWorkload(cluster.client()).run();
-        } catch (RedisProcessException e) {
-            throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
         } catch (CommandFailure e) {
-            forkedAgent.flatMap(ForkedAgentLauncher::exitReport).ifPresent(console.terminal()::message);
+            forkedAgent.flatMap(ForkedAgent::exitReport).ifPresent(console.terminal()::message);
             throw e;
         } finally {
             cluster.close();
         }
         List<CdsArchive> dumps = dumpOwnClasses();
-        forkedAgent.map(ForkedAgentLauncher::archive).ifPresent(dumps::add);
+        forkedAgent.map(ForkedAgent::archive).ifPresent(dumps::add);
         dumps.forEach(CdsArchive::await);
         return ExitCode.OK.code();
     }
@@ -117,20 +104,16 @@ public final class BuildCdsCommand implements Callable<Integer> {
     }
 
     private static QuickstartSettings settings() {
-        return new QuickstartSettings(
-                new Topology(SHARDS, 1, FreePorts.reserveBlock(NODES), List.of("a")),
-                COORDINATORS,
-                new QuickstartPorts(
-                        FreePorts.reserveBlock(COORDINATORS),
-                        FreePorts.reserveBlock(AGENT_PORT_OFFSET + NODES),
-                        FreePorts.reserveBlock(COORDINATORS),
-                        0,
-                        TopologyOptions.forPort(FreePorts.reserveBlock(COORDINATORS))),
-                Optional.empty(),
-                Duration.ofSeconds(1),
-                false,
-                WriteSafety.LEASE,
-                PreferenceSettings.DEFAULTS,
-                new QuickstartSettings.Redis(Optional.empty(), RedisAccess.none()));
+        return CommandLine.populateCommand(
+                new QuickstartSettings(),
+                "--shards=" + SHARDS,
+                "--zones=a",
+                "--coordinators=" + COORDINATORS,
+                "--restart-delay=1s",
+                "--redis-port=" + FreePorts.reserveBlock(NODES),
+                "--http-port=" + FreePorts.reserveBlock(COORDINATORS),
+                "--cluster-port=" + FreePorts.reserveBlock(QuickstartSettings.AGENT_PORT_OFFSET + NODES),
+                "--raft-port=" + FreePorts.reserveBlock(COORDINATORS),
+                "--topology-port=" + FreePorts.reserveBlock(COORDINATORS));
     }
 }

@@ -4,6 +4,7 @@ import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.local.JavaCommand;
 import io.slotkeeper.local.ProcessReaper;
+import io.slotkeeper.local.RedisDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -18,16 +19,16 @@ import java.util.concurrent.TimeUnit;
  */
 final class CdsArchive {
     private static final long DUMP_TIMEOUT_SECONDS = 120;
+    private static final int QUOTED_LINES = 10;
 
     private final Path file;
     private final Path unfinished;
-    private final JvmOutput output;
     private final Process writer;
 
     private CdsArchive(Path file, ClassList classes, String classPath) throws IOException {
         this.file = file;
         this.unfinished = withSuffix(file, ".new");
-        this.output = new JvmOutput(file);
+
         Files.deleteIfExists(unfinished);
         Files.write(classListFile(file), classes.lines());
         List<String> command = JavaCommand.base();
@@ -38,7 +39,7 @@ final class CdsArchive {
                 "-XX:SharedArchiveFile=" + unfinished,
                 "-cp",
                 classPath));
-        this.writer = ProcessReaper.start(output.capture(new ProcessBuilder(command)));
+        this.writer = startJvm(file, command);
     }
 
     /**
@@ -54,15 +55,24 @@ final class CdsArchive {
         }
     }
 
-    static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    /** Starts a helper JVM. Its output is kept in a file beside the archive, so that a failure can show its cause. */
+    static Process startJvm(Path archive, List<String> command) throws IOException {
+        return ProcessReaper.start(new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(withSuffix(archive, ".log").toFile()));
+    }
+
+    /** Returns the name of that file and its last lines, for an error message. */
+    static String outputTail(Path archive) {
+        Path log = withSuffix(archive, ".log");
+        return "Its output is in " + log + ", and ends with:\n" + RedisDirectory.lastLines(log, QUOTED_LINES);
     }
 
     private static Path classListFile(Path file) {
         return withSuffix(file, ".classes");
     }
 
-    private static Path withSuffix(Path file, String suffix) {
+    static Path withSuffix(Path file, String suffix) {
         return file.resolveSibling(file.getFileName() + suffix);
     }
 
@@ -80,12 +90,14 @@ final class CdsArchive {
             if (writer.exitValue() != 0) {
                 Files.deleteIfExists(unfinished);
                 throw failure(
-                        file, "java -Xshare:dump exited with code " + writer.exitValue() + ". " + output.tail(), null);
+                        file,
+                        "java -Xshare:dump exited with code " + writer.exitValue() + ". " + outputTail(file),
+                        null);
             }
             flush();
             Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
             Files.delete(classListFile(file));
-            output.delete();
+            Files.deleteIfExists(withSuffix(file, ".log"));
         } catch (IOException e) {
             throw failure(file, e.toString(), e);
         } catch (InterruptedException e) {

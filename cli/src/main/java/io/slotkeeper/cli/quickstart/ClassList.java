@@ -2,6 +2,7 @@ package io.slotkeeper.cli.quickstart;
 
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.local.JavaCommand;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ record ClassList(List<String> lines) {
      */
     static List<String> recordingJvmCommand(Path file) {
         return Stream.concat(
-                        Stream.of(CdsArchive.java(), OPTION + file),
+                        Stream.of(JavaCommand.base().getFirst(), OPTION + file),
                         options().filter(option -> !option.startsWith(OPTION)))
                 .toList();
     }

@@ -2,7 +2,7 @@ package io.slotkeeper.cli.quickstart;
 
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
-import io.slotkeeper.coordinator.topology.TopologyOptions;
+import io.slotkeeper.local.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,54 +14,21 @@ import java.util.Map;
 
 /** Every port that a quickstart needs, checked before anything is started. */
 final class PortPlan {
-    private static final int BUS_OFFSET = 10_000;
-    private static final int MAX_PORT = 65_535;
 
-    private final List<Use> uses = new ArrayList<>();
+    private static final int MAX_PORT = 65_535;
 
     /** A port, its purpose, and the flag that changes it. */
     private record Use(int port, String purpose, String flag) {}
 
     private PortPlan() {}
 
-    static PortPlan of(QuickstartSettings settings) {
-        PortPlan plan = new PortPlan();
-        settings.topology().members().forEach(member -> {
-            plan.add(member.port(), "Redis node " + member.agent(), "--redis-port");
-            if (!settings.topology().standalone()) {
-                plan.add(
-                        member.port() + BUS_OFFSET,
-                        "the cluster bus of Redis node " + member.agent() + " (its port + " + BUS_OFFSET + ")",
-                        "--redis-port");
-            }
-        });
-        for (int i = 0; i < settings.coordinators(); i++) {
-            String id = "coordinator c" + (i + 1);
-            var ports = settings.ports().of(i);
-            plan.add(ports.http(), "the REST API of " + id, "--http-port");
-            plan.add(settings.ports().clusterOf(i), "the membership port of " + id, "--cluster-port");
-            plan.add(ports.raft(), "the Raft port of " + id, "--raft-port");
-            if (ports.bridge() != 0) {
-                plan.add(ports.bridge(), "the event-bus bridge of " + id, "--bridge-port");
-            }
-            TopologyOptions topology = settings.ports().topologyOf(i);
-            if (topology.port() != 0 && !topology.optional()) {
-                plan.add(topology.port(), "the topology port of " + id, "--topology-port");
-            }
-        }
-        plan.add(
-                settings.ports().agents(),
-                "the membership port of the agents (the cluster port + 10)",
-                "--cluster-port");
-        return plan;
-    }
-
     /**
      * Checks that every port is available.
      *
      * @throws CommandFailure naming the first port that is out of range, needed twice or in use
      */
-    void check() {
+    static void check(QuickstartSettings settings) {
+        List<Use> uses = uses(settings);
         Map<Integer, Use> seen = new LinkedHashMap<>();
         for (Use use : uses) {
             if (use.port() > MAX_PORT) {
@@ -83,8 +50,35 @@ final class PortPlan {
         uses.forEach(PortPlan::requireFree);
     }
 
-    private void add(int port, String purpose, String flag) {
-        uses.add(new Use(port, purpose, flag));
+    private static List<Use> uses(QuickstartSettings settings) {
+        List<Use> uses = new ArrayList<>();
+        for (QuickstartSettings.Member member : settings.members()) {
+            String node = "Redis node " + member.agent();
+            uses.add(new Use(member.port(), node, "--redis-port"));
+            if (!settings.standalone) {
+                uses.add(new Use(
+                        member.port() + FreePorts.BUS_OFFSET,
+                        "the cluster bus of " + node + " (its port + " + FreePorts.BUS_OFFSET + ")",
+                        "--redis-port"));
+            }
+        }
+        for (int i = 0; i < settings.coordinators; i++) {
+            String id = "coordinator c" + (i + 1);
+            uses.add(new Use(settings.httpPort + i, "the REST API of " + id, "--http-port"));
+            uses.add(new Use(settings.clusterPort + i, "the membership port of " + id, "--cluster-port"));
+            uses.add(new Use(settings.raftPort + i, "the Raft port of " + id, "--raft-port"));
+            if (settings.bridgePort != 0) {
+                uses.add(new Use(settings.bridgePort + i, "the event-bus bridge of " + id, "--bridge-port"));
+            }
+            if (settings.topologyPort != null && settings.topologyPort != 0) {
+                uses.add(new Use(settings.topologyPort + i, "the topology port of " + id, "--topology-port"));
+            }
+        }
+        uses.add(new Use(
+                settings.clusterPort + QuickstartSettings.AGENT_PORT_OFFSET,
+                "the membership port of the agents (the cluster port + 10)",
+                "--cluster-port"));
+        return uses;
     }
 
     private static void requireFree(Use use) {

@@ -1,7 +1,12 @@
 package io.slotkeeper.cli.quickstart;
 
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.FileAppender;
+import io.slotkeeper.cli.output.LogLine;
 import io.slotkeeper.commandline.Style;
 import io.slotkeeper.commandline.Terminal;
+import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -55,5 +60,20 @@ final class QuickstartConsole {
     /** Returns the last few buffered lines. */
     synchronized List<String> recent() {
         return List.copyOf(recent);
+    }
+
+    /** Appends all further log output to {@code slotkeeper.log} in the directory. */
+    static void logTo(Path directory) {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            var root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+            FileAppender<ILoggingEvent> file = new FileAppender<>();
+            file.setContext(context);
+            file.setName("file");
+            file.setFile(directory.resolve("slotkeeper.log").toString());
+            file.setEncoder(LogLine.encoder(context));
+            file.start();
+            root.detachAndStopAllAppenders();
+            root.addAppender(file);
+        }
     }
 }

@@ -2,7 +2,9 @@ package io.slotkeeper.cli.quickstart;
 
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.local.RedisDirectory;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -11,7 +13,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -42,8 +43,8 @@ final class QuickstartDirectory implements AutoCloseable {
      *     cluster or an incomplete one
      */
     static QuickstartDirectory open(QuickstartSettings settings) {
-        Optional<Path> requested =
-                settings.dataDir().map(dir -> dir.toAbsolutePath().normalize());
+        Optional<Path> requested = Optional.ofNullable(settings.dataDir)
+                .map(dir -> dir.toAbsolutePath().normalize());
         Path root = requested.orElse(null);
         try {
             root = requested.isPresent()
@@ -51,7 +52,7 @@ final class QuickstartDirectory implements AutoCloseable {
                     : Files.createTempDirectory("slotkeeper-quickstart-");
             QuickstartDirectory directory = new QuickstartDirectory(root, requested.isEmpty(), lock(root));
             try {
-                directory.prepare(QuickstartManifest.of(settings), settings.topology());
+                directory.prepare(settings);
                 return directory;
             } catch (CommandFailure | IOException e) {
                 directory.close();
@@ -105,19 +106,28 @@ final class QuickstartDirectory implements AutoCloseable {
         try {
             lock.close();
             if (temporary) {
-                delete(root);
+                RedisDirectory.deleteTree(root);
             }
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, errorMessage(root, e), e);
+        } catch (UncheckedIOException e) {
+            throw new CommandFailure(ExitCode.FAILED, errorMessage(root, e.getCause()), e);
         }
     }
 
-    private void prepare(QuickstartManifest requested, Topology topology) throws IOException {
+    private void prepare(QuickstartSettings settings) throws IOException {
+        QuickstartManifest requested = new QuickstartManifest(
+                settings.shards(),
+                settings.replicas(),
+                settings.redisPort,
+                settings.coordinators,
+                settings.standalone,
+                false);
         if (Files.exists(root.resolve(QuickstartManifest.FILE))) {
             QuickstartManifest stored = QuickstartManifest.read(root);
             stored.requireSame(requested, root);
             if (stored.formed()) {
-                requireComplete(topology, stored.coordinators());
+                requireComplete(settings);
             }
             return;
         }
@@ -140,15 +150,15 @@ final class QuickstartDirectory implements AutoCloseable {
         }
     }
 
-    private void requireComplete(Topology topology, int coordinators) {
-        for (int i = 1; i <= coordinators; i++) {
+    private void requireComplete(QuickstartSettings settings) {
+        for (int i = 1; i <= settings.coordinators; i++) {
             requireContent(coordinator("c" + i), "the Raft log of coordinator c" + i);
         }
-        if (topology.standalone()) {
+        if (settings.standalone) {
             // A standalone server has no state besides its data, which a replica can replace.
             return;
         }
-        topology.members()
+        settings.members()
                 .forEach(member -> requireContent(
                         node(member.port()).resolve("nodes.conf"), "the cluster state of node " + member.agent()));
     }
@@ -193,14 +203,6 @@ final class QuickstartDirectory implements AutoCloseable {
         } catch (OverlappingFileLockException e) {
             // This process already holds the lock. Treat that like a lock held by another process.
             return null;
-        }
-    }
-
-    private static void delete(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
         }
     }
 

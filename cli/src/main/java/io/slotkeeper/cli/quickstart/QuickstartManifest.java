@@ -25,17 +25,6 @@ record QuickstartManifest(
     /** The manifest's file name. */
     static final String FILE = "quickstart.yaml";
 
-    static QuickstartManifest of(QuickstartSettings settings) {
-        Topology topology = settings.topology();
-        return new QuickstartManifest(
-                topology.shards(),
-                topology.replicas(),
-                topology.redisPort(),
-                settings.coordinators(),
-                topology.standalone(),
-                false);
-    }
-
     QuickstartManifest asFormed() {
         return new QuickstartManifest(shards, replicas, redisPort, coordinators, standalone, true);
     }

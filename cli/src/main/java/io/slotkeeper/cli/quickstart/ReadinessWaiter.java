@@ -5,6 +5,11 @@ import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.local.HashTags;
+import io.slotkeeper.procedures.redis.NodeAddress;
+import io.slotkeeper.procedures.redis.RedisCallException;
+import io.slotkeeper.procedures.redis.RedisSession;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ReadinessWaiter {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(2);
     private static final long POLL_MILLIS = 25;
 
     /**
@@ -22,14 +28,14 @@ final class ReadinessWaiter {
     private static final long FIRST_WRITE_MILLIS = 2000;
 
     private final CoordinatorClient client;
-    private final WriteProbe probe;
+    private final RedisAccess login;
     private final QuickstartConsole console;
     private String lastMessage = "";
     private long version;
 
-    ReadinessWaiter(CoordinatorClient client, WriteProbe probe, QuickstartConsole console) {
+    ReadinessWaiter(CoordinatorClient client, Optional<String> password, QuickstartConsole console) {
         this.client = client;
-        this.probe = probe;
+        this.login = new RedisAccess(Optional.empty(), password, Optional.empty());
         this.console = console;
     }
 
@@ -42,7 +48,8 @@ final class ReadinessWaiter {
      */
     long await(long nodesStartedNanos) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        WriteProbe.prepare();
+        // Computing the hash tags takes tens of milliseconds, which cost nothing while the nodes still reject writes.
+        keyIn(0);
         Optional<String> waitingFor = poll();
         while (waitingFor.isPresent()) {
             logIfChanged(waitingFor.get());
@@ -68,12 +75,42 @@ final class ReadinessWaiter {
             }
             JsonNode slotMap = Json.parse(client.get("/v1/slots"));
             version = slotMap.path("version").asLong();
-            return probe.firstFailure(slotMap);
+            return writeToAll(slotMap);
         } catch (CommandFailure e) {
             if (e.exitCode() == ExitCode.INTERRUPTED) {
                 throw e;
             }
             return Optional.of(e.getMessage());
+        }
+    }
+
+    /** Writes and deletes a key on every shard, because only a client's write counts, whatever the status reports. Returns the first failure. */
+    private Optional<String> writeToAll(JsonNode slotMap) {
+        if (slotMap.path("shards").isEmpty()) {
+            return Optional.of("no shard is published yet");
+        }
+        try (RedisSession redis = new RedisSession(login, WRITE_TIMEOUT)) {
+            return Json.elements(slotMap.path("shards"))
+                    .flatMap(shard -> write(redis, shard).stream())
+                    .findFirst();
+        }
+    }
+
+    private static String keyIn(int slot) {
+        return "slotkeeper:probe:{" + HashTags.forSlot(slot) + "}";
+    }
+
+    private static Optional<String> write(RedisSession redis, JsonNode shard) {
+        JsonNode primary = shard.path("primary");
+        String key = keyIn(shard.path("slots").path(0).path(0).asInt());
+        NodeAddress address = NodeAddress.of(primary);
+        try {
+            // The TTL removes the key if the DEL is lost.
+            redis.call(address, "SET", key, "1", "EX", "10");
+            redis.call(address, "DEL", key);
+            return Optional.empty();
+        } catch (RedisCallException e) {
+            return Optional.of(shard.path("id").asText() + " refuses writes: " + e.getMessage());
         }
     }
 

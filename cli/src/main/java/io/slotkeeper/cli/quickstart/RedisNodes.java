@@ -4,7 +4,6 @@ import io.slotkeeper.local.LocalServer;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisProcessException;
 import io.slotkeeper.local.RedisServerOptions;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,22 +44,18 @@ final class RedisNodes implements AutoCloseable {
             QuickstartDirectory directory,
             ScheduledExecutorService scheduler,
             Consumer<String> messages) {
-        this.restartDelay = settings.restartDelay();
+        this.restartDelay = settings.restartDelay;
         this.scheduler = scheduler;
         this.messages = messages;
-        for (Topology.Member member : settings.topology().members()) {
-            RedisServerOptions options = defaults(settings.topology(), directory.node(member.port()), member.port())
+        for (QuickstartSettings.Member member : settings.members()) {
+            RedisServerOptions cluster = RedisServerOptions.in(directory.node(member.port()), member.port())
+                    .withBootGuard(true)
                     .withPersistence(!directory.isTemporary());
+            RedisServerOptions options = settings.standalone ? cluster.withoutClusterMode() : cluster;
             servers.add(new LocalServer(
                     binary,
-                    settings.redis().password().map(options::withPassword).orElse(options)));
+                    settings.access.password().map(options::withPassword).orElse(options)));
         }
-    }
-
-    private static RedisServerOptions defaults(Topology topology, Path directory, int port) {
-        return topology.standalone()
-                ? RedisServerOptions.standaloneIn(directory, port)
-                : RedisServerOptions.in(directory, port).withBootGuard(true);
     }
 
     /** Starts all servers. */

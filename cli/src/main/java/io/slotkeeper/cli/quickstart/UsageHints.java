@@ -24,8 +24,8 @@ record UsageHints(QuickstartSettings settings, List<Integer> sentinelPorts) {
     static UsageHints beforeStart(QuickstartSettings settings) {
         return new UsageHints(
                 settings,
-                IntStream.range(0, settings.coordinators())
-                        .mapToObj(i -> settings.ports().topologyOf(i))
+                IntStream.range(0, settings.coordinators)
+                        .mapToObj(i -> settings.topologyOf(i))
                         .filter(topology -> topology.port() != 0)
                         .filter(topology ->
                                 !topology.optional() || FreePorts.isFree(QuickstartSettings.HOST, topology.port()))
@@ -34,16 +34,16 @@ record UsageHints(QuickstartSettings settings, List<Integer> sentinelPorts) {
     }
 
     String text(CoordinatorClient client, Optional<Path> adminToken) {
-        boolean standalone = settings.topology().standalone();
+        boolean standalone = settings.standalone;
         List<String> lines = new ArrayList<>();
         if (standalone) {
             lines.add(redisCli() + " -p " + primaryPort(client) + "    the current primary");
             lines.addAll(sentinelLines());
         } else {
-            lines.add(redisCli() + " -c -p " + settings.topology().redisPort() + "    any Redis Cluster client works");
+            lines.add(redisCli() + " -c -p " + settings.redisPort + "    any Redis Cluster client works");
         }
         lines.add("slotkeeper status"
-                + (settings.ports().http() == DEFAULT_HTTP_PORT ? "" : " --coordinator " + settings.url()));
+                + (settings.httpPort == DEFAULT_HTTP_PORT ? "" : " --coordinator " + settings.url()));
         adminToken.ifPresent(
                 file -> lines.add("export SLOTKEEPER_API_TOKEN_FILE=" + file.toAbsolutePath() + "    for changes"));
         lines.add("dashboard: open the READY URL in a browser");
@@ -53,7 +53,7 @@ record UsageHints(QuickstartSettings settings, List<Integer> sentinelPorts) {
     }
 
     private String redisCli() {
-        return (settings.redis().password().isPresent() ? "REDISCLI_AUTH=... " : "") + "redis-cli";
+        return (settings.access.password().isPresent() ? "REDISCLI_AUTH=... " : "") + "redis-cli";
     }
 
     private static int primaryPort(CoordinatorClient client) {

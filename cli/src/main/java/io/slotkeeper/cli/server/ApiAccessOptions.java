@@ -2,10 +2,7 @@ package io.slotkeeper.cli.server;
 
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.bus.access.AccessTokens;
-import io.slotkeeper.cli.process.PemFiles;
-import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.commandline.ExitCode;
-import java.io.IOException;
+import io.slotkeeper.cli.config.FlagFiles;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -31,35 +28,13 @@ final class ApiAccessOptions {
             description = "Unencrypted private key (PEM) for --api-cert-file.")
     Path apiKeyFile;
 
-    /** Validates the files before anything starts, and returns the access settings. */
-    AccessOptions access(boolean insecure) {
-        AccessOptions files = checked(apiTokensFile, apiCertFile, apiKeyFile);
-        return new AccessOptions(files.tokens(), files.identity(), files.passwords(), insecure);
-    }
-
-    /** Validates the given files and returns the access settings. Each file may be null. */
-    static AccessOptions checked(Path tokens, Path certificate, Path key) {
-        if (tokens != null) {
-            checkTokens(tokens);
-        }
-        PemFiles.checkPair("--api-cert-file", certificate, "--api-key-file", key);
+    /** Validates the given files before anything starts, and returns the access settings. Each file may be null. */
+    static AccessOptions checked(Path tokens, Path certificate, Path key, boolean insecure) {
+        FlagFiles.check("--api-tokens-file", tokens, AccessTokens::read);
         return new AccessOptions(
                 Optional.ofNullable(tokens),
-                Optional.ofNullable(certificate).map(file -> new AccessOptions.Identity(file, key)));
-    }
-
-    private static void checkTokens(Path file) {
-        try {
-            AccessTokens.read(file);
-        } catch (IllegalArgumentException e) {
-            throw new CommandFailure(ExitCode.USAGE, "--api-tokens-file: " + e.getMessage() + ".", e);
-        } catch (IOException e) {
-            throw new CommandFailure(
-                    ExitCode.USAGE,
-                    "--api-tokens-file " + file + " cannot be read ("
-                            + e.getClass().getSimpleName()
-                            + "). Check that the file exists and that this user can read it.",
-                    e);
-        }
+                FlagFiles.identity("--api-cert-file", certificate, "--api-key-file", key),
+                Optional.empty(),
+                insecure);
     }
 }

@@ -1,60 +1,44 @@
 package io.slotkeeper.cli.server;
 
-import io.slotkeeper.cli.process.ValidatingLauncher;
+import io.slotkeeper.cli.config.ConfiguredDefaults;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Terminal;
 import java.util.Map;
-import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code slotkeeper config check}. */
 @Command(
         name = "config check",
         mixinStandardHelpOptions = true,
         description = "Validates a server's configuration file without starting anything.")
-public final class ConfigCheckCommand implements Callable<Integer> {
-    @Spec
-    CommandSpec spec;
-
-    @Mixin
-    ConfigFileArguments settings;
-
-    private final Map<String, String> environment;
+public final class ConfigCheckCommand extends ConfigCommand {
 
     /** Creates the command for a process with the given environment. */
     public ConfigCheckCommand(Map<String, String> environment) {
-        this.environment = Map.copyOf(environment);
+        super(environment);
     }
 
     @Override
-    public Integer call() {
-        ConfigFileArguments.Loaded loaded = settings.load(spec.root().commandLine(), environment);
-        loaded.command().setDefaultValueProvider(loaded.defaults());
+    void inspect(CommandLine server, ConfiguredDefaults defaults) {
         try {
-            loaded.command().parseArgs();
-            if (loaded.command().getCommand() instanceof RunCoordinatorCommand coordinator) {
-                coordinator.notifications.requireKnownCodes();
-            }
-            if (loaded.command().getCommand() instanceof ServerCommand server) {
-                server.start(new ValidatingLauncher());
-                server.contradiction().ifPresent(text -> {
+            server.setDefaultValueProvider(defaults).parseArgs();
+            if (server.getCommand() instanceof ServerCommand settings) {
+                settings.check();
+                settings.contradiction().ifPresent(text -> {
                     throw new CommandFailure(ExitCode.USAGE, text);
                 });
             }
         } catch (ParameterException e) {
-            String origin = loaded.defaults()
-                    .origin(e.getArgSpec())
+            String origin = defaults.origin(e.getArgSpec())
                     .map(place -> " (from " + place + ")")
                     .orElse("");
             throw new CommandFailure(ExitCode.USAGE, e.getMessage() + origin, e);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(ExitCode.USAGE, e.getMessage(), e);
         }
-        Terminal.of(spec)
-                .line("`" + loaded.command().getCommandSpec().qualifiedName() + "` can start with these settings.");
-        return 0;
+        Terminal.of(spec).line("`" + server.getCommandSpec().qualifiedName() + "` can start with these settings.");
     }
 }

@@ -1,8 +1,11 @@
 package io.slotkeeper.cli.server;
 
+import io.slotkeeper.bus.BusMember;
+import io.slotkeeper.bus.BusOptions;
 import io.slotkeeper.bus.access.ClusterFiles;
+import io.slotkeeper.bus.access.ClusterIdentity;
+import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.cli.config.PortConverter;
-import io.slotkeeper.cli.process.JoinSettings;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.io.IOException;
@@ -18,7 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The flags with which a coordinator or agent joins the Hazelcast cluster. */
 final class MembershipOptions {
@@ -147,11 +152,25 @@ final class MembershipOptions {
         }
     }
 
-    JoinSettings joinSettings(int clusterPort) {
-        return new JoinSettings(host, clusterPort, seeds, certificates());
+    /** Like {@link #requireClosed}, for an agent. */
+    void requireCertificates(String agent, Optional<String> onLoopback) {
+        requireClosed(
+                "--for-agent " + agent, certificates().isEmpty() ? List.of("certificates") : List.of(), onLoopback);
     }
 
-    private Optional<ClusterFiles> certificates() {
+    /** Returns how an agent's process joins the coordinators. Reads the certificates. */
+    BusOptions agentBus(String name, String zone, int clusterPort) {
+        return new BusOptions(
+                new BusMember(name, BusMember.Role.AGENT, zone),
+                host,
+                clusterPort,
+                seeds,
+                Optional.empty(),
+                0,
+                certificates().map(files -> ClusterIdentity.read(files, ClusterRole.AGENT)));
+    }
+
+    Optional<ClusterFiles> certificates() {
         List<Path> given = Stream.of(clusterCaFile, clusterCertFile, clusterKeyFile)
                 .filter(Objects::nonNull)
                 .toList();
@@ -168,7 +187,7 @@ final class MembershipOptions {
     }
 
     /** Validates a {@code HOST:PORT} address. */
-    static final class HostPortConverter implements picocli.CommandLine.ITypeConverter<String> {
+    static final class HostPortConverter implements ITypeConverter<String> {
         /** A host name, an IPv4 address, or an IPv6 address with or without brackets. */
         private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.%a-z]+]|[0-9A-Fa-f:.]+");
 
@@ -177,8 +196,7 @@ final class MembershipOptions {
             String value = given.strip();
             int colon = value.lastIndexOf(':');
             if (colon < 1 || !HOST.matcher(value.substring(0, colon)).matches()) {
-                throw new picocli.CommandLine.TypeConversionException(
-                        "'" + value + "' is not an address: use HOST:PORT");
+                throw new TypeConversionException("'" + value + "' is not an address: use HOST:PORT");
             }
             new PortConverter().convert(value.substring(colon + 1));
             return value;

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.server;
 
+import io.slotkeeper.cli.config.FlagFiles;
 import io.slotkeeper.cli.config.NearestName;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
@@ -41,14 +42,6 @@ final class NotificationFlags {
                     + " paused operations; RECOVERED.")
     List<String> notifyCodes = List.of();
 
-    /** Fails if a code can never cause a notification. Only {@code config check} is this strict. */
-    void requireKnownCodes() {
-        Optional<String> problem = unknownCodesMessage();
-        if (problem.isPresent()) {
-            throw new CommandFailure(ExitCode.USAGE, problem.get());
-        }
-    }
-
     /**
      * Validates the files before anything starts, and returns the notification settings. An unknown code only logs a
      * warning, because earlier releases accepted it and an upgraded coordinator must still start.
@@ -56,13 +49,7 @@ final class NotificationFlags {
     NotifyOptions options() {
         // The logger is not a static field, so that commands such as --help do not initialize logging.
         unknownCodesMessage().ifPresent(LoggerFactory.getLogger(NotificationFlags.class)::warn);
-        if (notifyUrlFile != null) {
-            try {
-                NotifyOptions.requireAddress(notifyUrlFile);
-            } catch (IllegalArgumentException e) {
-                throw new CommandFailure(ExitCode.USAGE, "--notify-url-file: " + e.getMessage() + ".", e);
-            }
-        }
+        FlagFiles.check("--notify-url-file", notifyUrlFile, NotifyOptions::requireAddress);
         if (notifyCommand != null && !Files.isExecutable(notifyCommand)) {
             throw new CommandFailure(
                     ExitCode.USAGE,
@@ -75,7 +62,8 @@ final class NotificationFlags {
                 notifyCodes.isEmpty() ? NotifyOptions.DEFAULT_CODES : new HashSet<>(notifyCodes));
     }
 
-    private Optional<String> unknownCodesMessage() {
+    /** Names the codes that can never cause a notification. */
+    Optional<String> unknownCodesMessage() {
         List<String> sentences = notifyCodes.stream()
                 .distinct()
                 .filter(code -> !ReasonCodes.isKnown(code))

@@ -1,41 +1,57 @@
 package io.slotkeeper.cli.server;
 
 import io.slotkeeper.bus.access.AccessOptions;
+import io.slotkeeper.bus.access.ClusterFiles;
+import io.slotkeeper.bus.access.ClusterIdentity;
+import io.slotkeeper.bus.access.ClusterRole;
+import io.slotkeeper.bus.connection.ConnectionManager;
 import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.cli.config.EnumConverter;
 import io.slotkeeper.cli.config.PortConverter;
 import io.slotkeeper.cli.process.BackupFile;
-import io.slotkeeper.cli.process.CoordinatorSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.StartingServer;
+import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.DurationConverter;
+import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Terminal;
+import io.slotkeeper.coordinator.CoordinatorOptions;
 import io.slotkeeper.coordinator.Replacement;
+import io.slotkeeper.coordinator.consensus.ConsensusOptions;
+import io.slotkeeper.coordinator.topology.TopologyOptions;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.DisposableData;
 import io.slotkeeper.core.options.ForeignChangePolicy;
+import io.slotkeeper.core.options.MigrationOptions;
+import io.slotkeeper.core.options.Policies;
+import io.slotkeeper.core.options.ShardLoss;
 import io.slotkeeper.core.options.SparePolicy;
 import io.slotkeeper.core.plan.Grouping;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code slotkeeper coordinator}. */
 @Command(
         name = "coordinator",
         description = "Runs a coordinator, which forms the cluster, decides failovers and publishes the slot map.")
 public final class RunCoordinatorCommand extends ServerCommand {
+    private static final int DEFAULT_SHARDS = 3;
+    private static final Pattern IPV4 = Pattern.compile("\\d+(\\.\\d+){3}");
+
     @Option(
             names = "--id",
             paramLabel = "ID",
@@ -119,8 +135,8 @@ public final class RunCoordinatorCommand extends ServerCommand {
             names = "--shards",
             paramLabel = "N",
             converter = CountConverter.Shards.class,
-            description = "Number of shards of a new cluster, 1 to 500. Default: "
-                    + CoordinatorSettings.ClusterSpec.DEFAULT_SHARDS + ", unless the servers run without cluster mode.")
+            description = "Number of shards of a new cluster, 1 to 500. Default: " + DEFAULT_SHARDS
+                    + ", unless the servers run without cluster mode.")
     Integer shards;
 
     @Option(
@@ -265,20 +281,53 @@ public final class RunCoordinatorCommand extends ServerCommand {
                     + " Use the same file for every coordinator of the group.")
     List<String> restoreArguments = List.of();
 
-    @Mixin
-    ClusterNameOption clusterName;
+    @Option(
+            names = "--cluster-name",
+            paramLabel = "NAME",
+            converter = ClusterNameConverter.class,
+            description = "Name that `slotkeeper status` and the dashboard show, up to 63 letters, digits, dots,"
+                    + " dashes and underscores. Use the same name on all coordinators.")
+    String clusterName;
+
+    @Option(
+            names = "--migrate-max-block",
+            paramLabel = "DURATION",
+            defaultValue = "20ms",
+            converter = DurationConverter.class,
+            description = "Longest time that one MIGRATE may block a node, 1ms to 1s. Slot copies slow down when"
+                    + " client latency exceeds a quarter of this, except at 1s. Default: ${DEFAULT-VALUE}.")
+    Duration maxBlock;
+
+    @Option(
+            names = "--migrate-sources",
+            paramLabel = "N",
+            defaultValue = "16",
+            converter = CountConverter.Sources.class,
+            description = "Maximum shards that send keys at once, 1 to 1000. Default: ${DEFAULT-VALUE}.")
+    int sources;
+
+    @Option(
+            names = "--migrate-sources-per-target",
+            paramLabel = "N",
+            defaultValue = "1",
+            converter = CountConverter.Sources.class,
+            description = "Maximum shards that send keys to one shard at once, 1 to 1000. Default: ${DEFAULT-VALUE}.")
+    int sourcesPerTarget;
+
+    @Option(
+            names = "--migrate-batch-slots",
+            paramLabel = "N",
+            defaultValue = "1024",
+            converter = CountConverter.BatchSlots.class,
+            description = "Maximum slots per migration batch, 1 to 1024. Slots with many keys form smaller"
+                    + " batches. Default: ${DEFAULT-VALUE}.")
+    int batchSlots;
 
     @Mixin
-    MigrationFlags migration;
+    FailoverFlags failover;
 
     @Mixin
-    WriteSafetyOption writeSafety;
-
-    @Mixin
-    PreferenceFlags preference;
-
-    @Mixin
-    ApiAccessOptions apiAccess;
+    ApiAccessOptions api;
 
     @Mixin
     TopologyPortOptions topology;
@@ -304,7 +353,7 @@ public final class RunCoordinatorCommand extends ServerCommand {
             throw usageError("'" + String.join(" ", restoreArguments)
                     + "' is not a valid argument: use restore FILE, or only flags to run the coordinator.");
         }
-        long version = BackupFile.restore(Path.of(restoreArguments.get(1)), settings());
+        long version = BackupFile.restore(Path.of(restoreArguments.get(1)), new ConsensusOptions(id, group(), dataDir));
         Terminal.of(spec)
                 .message("Restored coordinator " + id + " to slot map version " + version
                         + ". Once all coordinators of the group are running, they only observe the nodes. Run"
@@ -313,78 +362,136 @@ public final class RunCoordinatorCommand extends ServerCommand {
     }
 
     @Override
-    StartingServer start(ProcessLauncher launcher) {
-        CoordinatorSettings settings = settings();
-        ListenPorts.requireDistinct(settings, peers.isEmpty() ? "--raft-port" : "the entry for " + id + " in --peers");
+    StartingServer start() {
+        return launcher.startCoordinator(options());
+    }
+
+    /** Only this check rejects a notification code that never occurs. */
+    @Override
+    void check() {
+        notifications.unknownCodesMessage().ifPresent(text -> {
+            throw new CommandFailure(ExitCode.USAGE, text);
+        });
+        options();
+    }
+
+    private CoordinatorOptions options() {
+        Map<String, String> group = group();
+        Optional<ClusterFiles> certificates = membership.certificates();
+        List<String> missing = new ArrayList<>();
+        if (certificates.isEmpty()) {
+            missing.add("certificates");
+        }
+        if (api.apiTokensFile == null) {
+            missing.add("tokens");
+        }
+        AccessOptions access = ApiAccessOptions.checked(
+                api.apiTokensFile, api.apiCertFile, api.apiKeyFile, membership.mayBeOpen() && !missing.isEmpty());
+        TopologyOptions topologyPort = topology.options(access);
+        requireDistinctPorts(group.get(id), topologyPort, certificates.isEmpty());
         // Agents with a Redis password need certificates, so certificates mean that there may be a password.
         membership.requireClosed(
                 "--for-coordinator " + id,
-                missingProtections(),
+                missing,
                 Optional.of("its agents or clients must authenticate")
-                        .filter(reason -> settings.membership().certificates().isPresent()
-                                || settings.topology().access().passwords().isPresent()));
-        return launcher.startCoordinator(settings);
+                        .filter(_ -> certificates.isPresent()
+                                || topologyPort.access().passwords().isPresent()));
+        return new CoordinatorOptions(
+                id,
+                membership.host,
+                httpPort,
+                clusterPort,
+                membership.seeds,
+                group,
+                dataDir,
+                bridgePort,
+                eventBusPort,
+                standbySite,
+                replacement(),
+                drills.permission(),
+                access,
+                certificates.map(files -> ClusterIdentity.read(files, ClusterRole.COORDINATOR)),
+                topologyPort,
+                notifications.options(),
+                control(),
+                Optional.ofNullable(clusterName));
     }
 
-    private List<String> missingProtections() {
-        List<String> missing = new ArrayList<>();
-        if (membership.joinSettings(clusterPort).certificates().isEmpty()) {
-            missing.add("certificates");
+    private ControlOptions control() {
+        long blockMillis = maxBlock.toMillis();
+        if (blockMillis < 1 || blockMillis > 1000) {
+            throw usageError("--migrate-max-block " + blockMillis + "ms is out of range: use 1ms to 1s.");
         }
-        if (apiAccess.apiTokensFile == null) {
-            missing.add("tokens");
-        }
-        return missing;
+        ControlOptions sized = failover.control(shards == null ? DEFAULT_SHARDS : shards, replicas);
+        Policies policies = new Policies(
+                failover.writeSafety,
+                new ShardLoss(shardLost == ShardLost.REASSIGN, reassignAfter.toMillis()),
+                foreignChange,
+                spares,
+                grouping,
+                uncleanRecovery,
+                backupMaxAge.toMillis(),
+                new DisposableData(Set.copyOf(allowDataLoss)));
+        return (shards == null ? sized.withAnyMode() : sized)
+                .withFailover(sized.failover()
+                        .withMinIntervalMillis(failoverMinInterval.toMillis())
+                        .withPromotePartitioned(promotePartitioned))
+                .withAdopt(adopt)
+                .withPolicies(policies)
+                .withLeaseMillis(lease.toMillis())
+                .withMigration(new MigrationOptions(
+                        batchSlots,
+                        MigrationOptions.DEFAULTS.batchesPerPair(),
+                        sourcesPerTarget,
+                        sources,
+                        blockMillis));
     }
 
+    private void requireDistinctPorts(String raftAddress, TopologyOptions topologyPort, boolean hasEventBus) {
+        Map<Integer, String> ports = new HashMap<>();
+        claimPort(ports, "--cluster-port", clusterPort);
+        claimPort(ports, "the control port (--cluster-port + 10000)", ConnectionManager.controlPortFor(clusterPort));
+        claimPort(
+                ports,
+                peers.isEmpty() ? "--raft-port" : "the entry for " + id + " in --peers",
+                Integer.parseInt(raftAddress.substring(raftAddress.lastIndexOf(':') + 1)));
+        claimPort(ports, "--http-port", httpPort);
+        claimPort(ports, "--bridge-port", bridgePort);
+        claimPort(ports, "--event-bus-port", hasEventBus ? eventBusPort : 0);
+        // The default topology port is used only if it is free.
+        claimPort(ports, "--topology-port", topologyPort.optional() ? 0 : topologyPort.port());
+        claimPort(ports, "--topology-outside-port", topologyPort.outsidePort());
+    }
+
+    /**
+     * Compares {@code --host} with the own entry in {@code --peers}: they must not be different IPv4 addresses, and the host must not belong to
+     * another coordinator. Host names are not resolved, because a configuration may be checked on another machine, and a pod's name may not
+     * resolve yet.
+     */
     @Override
     Optional<String> contradiction() {
-        Map<String, String> all = peersById();
-        return all.containsKey(id) ? OwnPeerAddress.contradiction(id, membership.host, all) : Optional.empty();
+        Map<String, String> all = group();
+        String own = host(all.get(id));
+        String configured = membership.host.replaceAll("[\\[\\]]", "");
+        if (own.equalsIgnoreCase(configured) || configured.equals("0.0.0.0")) {
+            return Optional.empty();
+        }
+        boolean bothNumeric =
+                IPV4.matcher(own).matches() && IPV4.matcher(configured).matches();
+        boolean ofAnother = all.values().stream().anyMatch(peer -> host(peer).equalsIgnoreCase(configured));
+        return bothNumeric || ofAnother
+                ? Optional.of("--host is " + membership.host + ", but --peers lists " + id + " at " + all.get(id)
+                        + ". Use the same address in both, or correct --id.")
+                : Optional.empty();
+    }
+
+    private static String host(String address) {
+        return address.replaceAll(":[^:]*$|[\\[\\]]", "");
     }
 
     @Override
     String serverName() {
         return "coordinator " + id;
-    }
-
-    private CoordinatorSettings settings() {
-        Map<String, String> all = peers.isEmpty() ? Map.of(id, membership.host + ":" + raftPort) : peersById();
-        if (!all.containsKey(id)) {
-            throw usageError("--peers " + all.keySet() + " does not include this coordinator (--id " + id
-                    + "). List every coordinator, including this one.");
-        }
-        AccessOptions access =
-                apiAccess.access(membership.mayBeOpen() && !missingProtections().isEmpty());
-        return new CoordinatorSettings(
-                id,
-                membership.joinSettings(clusterPort),
-                new CoordinatorSettings.Ports(httpPort, raftPort, bridgePort, eventBusPort),
-                all,
-                dataDir,
-                replacement(),
-                new CoordinatorSettings.ClusterSpec(
-                        shards == null ? OptionalInt.empty() : OptionalInt.of(shards),
-                        replicas,
-                        grouping,
-                        adopt,
-                        failoverMinInterval,
-                        new CoordinatorSettings.FencingSettings(
-                                lease, promotePartitioned, writeSafety.value(), uncleanRecovery),
-                        new CoordinatorSettings.ShardLossSettings(
-                                shardLost == ShardLost.REASSIGN,
-                                reassignAfter,
-                                new DisposableData(Set.copyOf(allowDataLoss))),
-                        new CoordinatorSettings.DriftSettings(foreignChange, spares),
-                        migration.options(),
-                        preference.settings(),
-                        backupMaxAge),
-                drills.permission(),
-                access,
-                topology.options(access),
-                notifications.options(),
-                clusterName.value(),
-                standbySite);
     }
 
     private Replacement replacement() {
@@ -394,7 +501,11 @@ public final class RunCoordinatorCommand extends ServerCommand {
         return replaceWhenEmpty ? Replacement.WHEN_EMPTY : Replacement.NEVER;
     }
 
-    private Map<String, String> peersById() {
+    /** Returns the Raft address of every coordinator by ID, including this one. */
+    private Map<String, String> group() {
+        if (peers.isEmpty()) {
+            return Map.of(id, membership.host + ":" + raftPort);
+        }
         Map<String, String> all = new TreeMap<>();
         for (String peer : peers) {
             int separator = peer.indexOf('=');
@@ -409,11 +520,11 @@ public final class RunCoordinatorCommand extends ServerCommand {
                         + ". Give every coordinator a unique ID.");
             }
         }
+        if (!all.containsKey(id)) {
+            throw usageError("--peers " + all.keySet() + " does not include this coordinator (--id " + id
+                    + "). List every coordinator, including this one.");
+        }
         return all;
-    }
-
-    private ParameterException usageError(String text) {
-        return new ParameterException(spec.commandLine(), text);
     }
 
     /** The policy for a shard whose nodes are all down. */
@@ -453,5 +564,20 @@ public final class RunCoordinatorCommand extends ServerCommand {
     @Override
     MembershipOptions membership() {
         return membership;
+    }
+
+    /** Accepts only names that are safe to print in a terminal. */
+    static final class ClusterNameConverter implements ITypeConverter<String> {
+
+        private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,63}");
+
+        @Override
+        public String convert(String name) {
+            if (!NAME.matcher(name).matches()) {
+                throw new TypeConversionException("'" + name
+                        + "' is not a valid cluster name: use 1 to 63 letters, digits, dots, dashes and underscores");
+            }
+            return name;
+        }
     }
 }

@@ -1,12 +1,10 @@
 package io.slotkeeper.cli.server;
 
+import io.slotkeeper.bus.BusOptions;
 import io.slotkeeper.cli.config.PortConverter;
-import io.slotkeeper.cli.process.HostAgentSettings;
-import io.slotkeeper.cli.process.JoinSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.StartingServer;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,13 +56,20 @@ public final class RunHostAgentCommand extends ServerCommand {
     }
 
     @Override
-    StartingServer start(ProcessLauncher launcher) {
-        JoinSettings join = membership.joinSettings(clusterPort);
-        membership.requireClosed(
-                "--for-agent " + name,
-                join.certificates().isEmpty() ? List.of("certificates") : List.of(),
-                Optional.empty());
-        return launcher.startHostAgent(new HostAgentSettings(name, zone, join, new ServerFiles(this, launcher)));
+    StartingServer start() {
+        BusOptions member = member();
+        return new HostAgent(member, new ServerFiles(this, member)).start();
+    }
+
+    @Override
+    void check() {
+        ServerFiles files = new ServerFiles(this, member());
+        files.versions().keySet().forEach(files::read);
+    }
+
+    private BusOptions member() {
+        membership.requireCertificates(name, Optional.empty());
+        return membership.agentBus(name, zone, clusterPort);
     }
 
     @Override

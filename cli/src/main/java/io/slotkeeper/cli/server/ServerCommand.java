@@ -3,18 +3,19 @@ package io.slotkeeper.cli.server;
 import io.slotkeeper.cli.command.StandardOptions;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.RunningServer;
-import io.slotkeeper.cli.process.ServerLifecycle;
 import io.slotkeeper.cli.process.StartingServer;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.StopSignal;
 import io.slotkeeper.commandline.Terminal;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Base class of commands that run one server until it receives a stop signal. */
@@ -28,14 +29,17 @@ abstract class ServerCommand implements Callable<Integer> {
     @Mixin
     StandardOptions standard;
 
-    private final ProcessLauncher launcher;
+    final ProcessLauncher launcher;
 
     ServerCommand(ProcessLauncher launcher) {
         this.launcher = launcher;
     }
 
     /** Starts the server asynchronously. */
-    abstract StartingServer start(ProcessLauncher serverLauncher);
+    abstract StartingServer start();
+
+    /** Validates the settings and reads the files that they name, but starts nothing. */
+    abstract void check();
 
     abstract MembershipOptions membership();
 
@@ -55,14 +59,14 @@ abstract class ServerCommand implements Callable<Integer> {
         Terminal terminal = Terminal.of(spec);
         StopSignal signal = StopSignal.listen();
         CompletableFuture<Void> switched = membership().onTlsSwitched();
-        StartingServer starting = start(launcher);
+        StartingServer starting = StartingServer.validating(this::start);
         contradiction().ifPresent(text -> terminal.message("Warning: " + text));
         CompletableFuture.anyOf(starting.server().handle((server, failure) -> true), signal.received(), switched)
                 .join();
         if (signal.isStopped() || switched.isDone()) {
             return stop(starting, terminal, signal);
         }
-        RunningServer server = ServerLifecycle.awaitStart(starting.server(), serverName(), START_TIMEOUT);
+        RunningServer server = starting.await(serverName(), START_TIMEOUT);
         terminal.message(serverName() + " runs; Ctrl-C stops it");
         HeapTrimmer.start();
         CompletableFuture.anyOf(signal.received(), server.ended(), server.dismissed(), switched)
@@ -70,7 +74,7 @@ abstract class ServerCommand implements Callable<Integer> {
         if (signal.isStopped() || switched.isDone()) {
             return stop(starting, terminal, signal);
         }
-        ServerLifecycle.stop(server, serverName(), STOP_TIMEOUT).ifPresent(terminal::message);
+        starting.stop(serverName(), STOP_TIMEOUT).ifPresent(terminal::message);
         if (server.dismissed().isDone()) {
             terminal.message(server.dismissed().join());
             return 0;
@@ -83,5 +87,19 @@ abstract class ServerCommand implements Callable<Integer> {
                 + (signal.isStopped() ? "" : ", because --cluster-plaintext-file has changed"));
         starting.stop(serverName(), STOP_TIMEOUT).ifPresent(terminal::message);
         return signal.isStopped() ? signal.await().code() : ExitCode.FAILED.code();
+    }
+
+    /** Checks that no two listeners have the same port. Port 0 never conflicts: it disables the listener or selects a free port. */
+    static void claimPort(Map<Integer, String> settingByPort, String setting, int port) {
+        String other = port == 0 ? null : settingByPort.putIfAbsent(port, setting);
+        if (other != null) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "Port " + port + " is used by both " + other + " and " + setting + ". Change one of them.");
+        }
+    }
+
+    ParameterException usageError(String text) {
+        return new ParameterException(spec.commandLine(), text);
     }
 }

@@ -1,10 +1,9 @@
 package io.slotkeeper.cli.server;
 
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.bus.BusOptions;
 import io.slotkeeper.cli.config.ConfigFile;
 import io.slotkeeper.cli.config.ConfiguredDefaults;
-import io.slotkeeper.cli.process.AgentSettings;
-import io.slotkeeper.cli.process.HostAgentSettings;
-import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.io.IOException;
@@ -17,19 +16,21 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
 /** The directory of a host agent, in which each file is the configuration of one {@code slotkeeper agent}. Variables do not apply to them. */
-final class ServerFiles implements HostAgentSettings.Servers {
+final class ServerFiles {
     private static final String SUFFIX = ".yaml";
 
     private final RunHostAgentCommand host;
+    private final BusOptions member;
     private final CommandLine parser;
 
-    ServerFiles(RunHostAgentCommand host, ProcessLauncher launcher) {
+    ServerFiles(RunHostAgentCommand host, BusOptions member) {
         this.host = host;
-        this.parser = new CommandLine(new RunAgentCommand(launcher));
+        this.member = member;
+        this.parser = new CommandLine(new RunAgentCommand(host.launcher));
     }
 
-    @Override
-    public Map<String, String> versions() throws IOException {
+    /** Returns the name of each server's agent, with a value that changes whenever its settings do. Blocks. */
+    Map<String, String> versions() {
         Map<String, String> versions = new TreeMap<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(host.servers)) {
             for (Path file : files) {
@@ -41,12 +42,14 @@ final class ServerFiles implements HostAgentSettings.Servers {
                             file.toFile().lastModified() + "/" + file.toFile().length());
                 }
             }
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.USAGE, "The directory of --servers cannot be read (" + e + ").", e);
         }
         return versions;
     }
 
-    @Override
-    public AgentSettings read(String name) {
+    /** Returns the options of one agent, or throws an unchecked exception with a message for the user. Blocks, and is not thread-safe. */
+    AgentOptions read(String name) {
         Path path = host.servers.resolve(name + SUFFIX);
         ConfigFile file = ConfigFile.read(path);
         file.entries().forEach((key, entry) -> {
@@ -66,6 +69,6 @@ final class ServerFiles implements HostAgentSettings.Servers {
             throw new CommandFailure(
                     ExitCode.USAGE, defaults.origin(e.getArgSpec()).orElse(path.toString()) + ": " + e.getMessage(), e);
         }
-        return parser.<RunAgentCommand>getCommand().settings(host.membership, host.clusterPort, host.zone);
+        return parser.<RunAgentCommand>getCommand().options(host.membership, member);
     }
 }

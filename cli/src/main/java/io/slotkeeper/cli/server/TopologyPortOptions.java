@@ -2,12 +2,9 @@ package io.slotkeeper.cli.server;
 
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.bus.access.AccessPasswords;
+import io.slotkeeper.cli.config.FlagFiles;
 import io.slotkeeper.cli.config.PortConverter;
-import io.slotkeeper.cli.process.PemFiles;
-import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.coordinator.topology.TopologyOptions;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -65,13 +62,12 @@ final class TopologyPortOptions {
      * @param api the access settings of the other APIs, whose tokens apply if no passwords are configured
      */
     TopologyOptions options(AccessOptions api) {
-        PemFiles.checkPair("--topology-cert-file", topologyCertFile, "--topology-key-file", topologyKeyFile);
-        Optional<AccessOptions.Identity> identity = Optional.ofNullable(topologyCertFile)
-                .map(certificate -> new AccessOptions.Identity(certificate, topologyKeyFile));
+        Optional<AccessOptions.Identity> identity =
+                FlagFiles.identity("--topology-cert-file", topologyCertFile, "--topology-key-file", topologyKeyFile);
         Optional<Path> passwords = Optional.ofNullable(topologyPasswords)
                 .filter(text -> !text.equals(NO_PASSWORDS))
                 .map(Path::of);
-        passwords.ifPresent(TopologyPortOptions::check);
+        FlagFiles.check("--topology-passwords", passwords.orElse(null), AccessPasswords::read);
         return TopologyOptions.forPort(topologyPort)
                 .withOutsidePort(topologyOutsidePort)
                 .withAccess(
@@ -81,20 +77,5 @@ final class TopologyPortOptions {
                                 passwords,
                                 false),
                         topologyPlaintext);
-    }
-
-    private static void check(Path passwords) {
-        try {
-            AccessPasswords.read(passwords);
-        } catch (IllegalArgumentException e) {
-            throw new CommandFailure(ExitCode.USAGE, "--topology-passwords: " + e.getMessage() + ".", e);
-        } catch (IOException e) {
-            throw new CommandFailure(
-                    ExitCode.USAGE,
-                    "--topology-passwords " + passwords + " cannot be read ("
-                            + e.getClass().getSimpleName()
-                            + "). Specify a file that this user can read, or none.",
-                    e);
-        }
     }
 }

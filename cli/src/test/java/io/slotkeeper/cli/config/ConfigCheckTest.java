@@ -74,7 +74,7 @@ class ConfigCheckTest {
     void aStartOnlyWarnsAboutTheHost() {
         assertThat(CommandRun.of("coordinator", "--data-dir=d", "--peers=c1=127.0.0.2:6701")
                         .err())
-                .contains("Warning: --host is 127.0.0.1", "CoordinatorSettings[");
+                .contains("Warning: --host is 127.0.0.1", "CoordinatorOptions[");
     }
 
     @Test

@@ -2,8 +2,11 @@ package io.slotkeeper.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.bus.access.ClusterFiles;
+import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.cli.Cli;
 import io.slotkeeper.cli.CommandRun;
+import io.slotkeeper.cli.certs.CertificateAuthority;
 import io.slotkeeper.cli.process.DefaultLauncher;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,20 +27,20 @@ class ConfigurationTest {
 
     @Test
     void theDefaultAppliesWithoutOtherSources() {
-        assertThat(coordinator(Map.of()).err()).contains("http=8080");
+        assertThat(coordinator(Map.of()).err()).contains("httpPort=8080");
     }
 
     @Test
     void fileWinsOverDefault() throws IOException {
         assertThat(coordinator(Map.of(), "--config", file("http-port: 9001")).err())
-                .contains("http=9001");
+                .contains("httpPort=9001");
     }
 
     @Test
     void environmentWinsOverFile() throws IOException {
         assertThat(coordinator(Map.of("SLOTKEEPER_HTTP_PORT", "9002"), "--config", file("http-port: 9001"))
                         .err())
-                .contains("http=9002");
+                .contains("httpPort=9002");
     }
 
     @Test
@@ -49,7 +52,7 @@ class ConfigurationTest {
                                 "--http-port",
                                 "9003")
                         .err())
-                .contains("http=9003");
+                .contains("httpPort=9003");
     }
 
     /**
@@ -172,7 +175,7 @@ class ConfigurationTest {
     void acceptsFilesWithAByteOrderMark() throws IOException {
         byte[] settings = "\uFEFFhttp-port: 9001\r\n".getBytes(StandardCharsets.UTF_8);
         Path file = Files.write(directory.resolve("marked.yaml"), settings);
-        assertThat(coordinator(Map.of(), "--config", file.toString()).err()).contains("http=9001");
+        assertThat(coordinator(Map.of(), "--config", file.toString()).err()).contains("httpPort=9001");
     }
 
     @Test
@@ -182,10 +185,10 @@ class ConfigurationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0,PT0S", "1h,PT1H", "250ms,PT0.25S", "60m,PT1H"})
+    @CsvSource({"0,0", "1h,3600000", "250ms,250", "60m,3600000"})
     void theIntervalBetweenFailoversIsZeroToAnHour(String given, String expected) throws IOException {
         assertThat(coordinator(Map.of(), "--failover-min-interval", given).err())
-                .contains("failoverMinInterval=" + expected);
+                .contains("minIntervalMillis=" + expected + ",");
     }
 
     @Test
@@ -224,7 +227,7 @@ class ConfigurationTest {
 
     @Test
     void anEmptyFileChangesNothing() throws IOException {
-        assertThat(coordinator(Map.of(), "--config", file("# nothing\n")).err()).contains("http=8080");
+        assertThat(coordinator(Map.of(), "--config", file("# nothing\n")).err()).contains("httpPort=8080");
     }
 
     @Test
@@ -232,7 +235,7 @@ class ConfigurationTest {
         Path secret = Files.writeString(directory.resolve("password"), "hunter2\n");
         CommandRun run =
                 CommandRun.of("agent", "--name", "a1", "--insecure", "--redis-password-file", secret.toString());
-        assertThat(run.err()).contains("password=***").doesNotContain("hunter2");
+        assertThat(run.err()).contains("***").doesNotContain("hunter2");
     }
 
     @Test
@@ -254,17 +257,21 @@ class ConfigurationTest {
 
     @Test
     void tlsFilesMustBeConsistent() throws IOException {
-        String certificate = pem("CERTIFICATE");
-        String key = pem("PRIVATE KEY");
+        ClusterFiles files = CertificateAuthority.open(directory).issue("a1", ClusterRole.AGENT, List.of(), 1);
+        String certificate = files.certificate().toString();
+        String key = files.key().toString();
         assertRefused("need --redis-tls", "--redis-ca-file", certificate);
         assertRefused("--redis-tls needs --redis-ca-file", "--redis-tls");
         assertRefused("/nowhere/ca cannot be read", "--redis-tls", "--redis-ca-file", "/nowhere/ca");
-        assertRefused("must contain a certificate", "--redis-tls", "--redis-ca-file", key);
+        assertRefused("contains no certificate", "--redis-tls", "--redis-ca-file", key);
         String[] flags = {"--redis-tls", "--redis-ca-file", certificate, "--redis-cert-file", certificate};
         assertRefused("must be used together", flags);
         for (String wrong : List.of(certificate, pem("ENCRYPTED PRIVATE KEY"))) {
-            assertRefused("must contain an unencrypted private key", with(flags, "--redis-key-file", wrong));
+            assertRefused("contains no unencrypted private key", with(flags, "--redis-key-file", wrong));
         }
+        assertRefused(
+                "is not the key of the certificate",
+                with(flags, "--redis-key-file", directory.resolve("ca.key").toString()));
         assertThat(agent(with(flags, "--redis-key-file", key, "--insecure")).err())
                 .contains("caFile=" + certificate);
     }

@@ -51,6 +51,7 @@ class ZoneFileTest {
 
     private StartingServer start(String zone) {
         started.complete(zone);
-        return StartingServer.of(CompletableFuture.completedFuture(() -> CompletableFuture.completedFuture(null)));
+        return new StartingServer(
+                CompletableFuture.completedFuture(() -> CompletableFuture.completedFuture(null)), () -> {});
     }
 }

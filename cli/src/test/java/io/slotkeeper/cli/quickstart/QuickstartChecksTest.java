@@ -3,22 +3,17 @@ package io.slotkeeper.cli.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slotkeeper.cli.process.CoordinatorSettings.PreferenceSettings;
 import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.commandline.RedisAccess;
-import io.slotkeeper.coordinator.topology.TopologyOptions;
-import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.local.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class QuickstartChecksTest {
     @TempDir
@@ -29,9 +24,11 @@ class QuickstartChecksTest {
     @Test
     void aTakenPortIsNamedWithItsFlag() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            QuickstartPorts ports = new QuickstartPorts(
-                    taken.getLocalPort(), FreePorts.reserve(), FreePorts.reserve(), 0, TopologyOptions.OFF);
-            assertThatThrownBy(() -> PortPlan.of(settings(1, ports)).check())
+            assertThatThrownBy(() -> PortPlan.check(settings(
+                            1,
+                            "--http-port=" + taken.getLocalPort(),
+                            "--cluster-port=" + FreePorts.reserve(),
+                            "--raft-port=" + FreePorts.reserve())))
                     .isInstanceOf(CommandFailure.class)
                     .hasMessageContaining("Port " + taken.getLocalPort())
                     .hasMessageContaining("--http-port");
@@ -40,9 +37,7 @@ class QuickstartChecksTest {
 
     @Test
     void aPortNeededTwiceIsRefused() {
-        assertThatThrownBy(() -> PortPlan.of(
-                                settings(1, new QuickstartPorts(redisPort, 5701, 6701, 0, TopologyOptions.OFF)))
-                        .check())
+        assertThatThrownBy(() -> PortPlan.check(settings(1, "--http-port=" + redisPort)))
                 .hasMessageContaining("needed twice")
                 .hasMessageContaining("--redis-port or --http-port");
     }
@@ -104,17 +99,7 @@ class QuickstartChecksTest {
 
     @Test
     void aTemporaryDirectoryIsRemoved() {
-        QuickstartSettings kept = settings(1);
-        QuickstartDirectory directory = QuickstartDirectory.open(new QuickstartSettings(
-                kept.topology(),
-                1,
-                kept.ports(),
-                Optional.empty(),
-                kept.restartDelay(),
-                false,
-                kept.writeSafety(),
-                PreferenceSettings.DEFAULTS,
-                kept.redis()));
+        QuickstartDirectory directory = QuickstartDirectory.open(CommandLine.populateCommand(new QuickstartSettings()));
         assertThat(directory.root()).exists();
         directory.close();
         assertThat(directory.root()).doesNotExist();
@@ -124,20 +109,14 @@ class QuickstartChecksTest {
         return parent.resolve("data");
     }
 
-    private QuickstartSettings settings(int shards) {
-        return settings(shards, new QuickstartPorts(8080, 5701, 6701, 0, TopologyOptions.OFF));
-    }
-
-    private QuickstartSettings settings(int shards, QuickstartPorts ports) {
-        return new QuickstartSettings(
-                new Topology(shards, 0, redisPort, List.of("a", "b")),
-                1,
-                ports,
-                Optional.of(root()),
-                Duration.ofSeconds(1),
-                false,
-                WriteSafety.LEASE,
-                PreferenceSettings.DEFAULTS,
-                new QuickstartSettings.Redis(Optional.empty(), RedisAccess.none()));
+    private QuickstartSettings settings(int shards, String... more) {
+        Stream<String> flags = Stream.of(
+                "--shards=" + shards,
+                "--replicas=0",
+                "--redis-port=" + redisPort,
+                "--topology-port=0",
+                "--data-dir=" + root());
+        return CommandLine.populateCommand(
+                new QuickstartSettings(), Stream.concat(flags, Stream.of(more)).toArray(String[]::new));
     }
 }

@@ -48,8 +48,8 @@ class ClosedByDefaultTest {
 
         assertThat(refused.code()).isEqualTo(2);
         assertThat(refused.err()).contains("without " + missing + ", because", "slotkeeper certs", "--insecure");
-        assertThat(run(Map.of(), arguments + " --insecure").err()).contains("Settings[");
-        assertThat(run(Map.of("SLOTKEEPER_INSECURE", "true"), arguments).err()).contains("Settings[");
+        assertThat(run(Map.of(), arguments + " --insecure").err()).contains("Options[");
+        assertThat(run(Map.of("SLOTKEEPER_INSECURE", "true"), arguments).err()).contains("Options[");
     }
 
     @Test
@@ -58,7 +58,7 @@ class ClosedByDefaultTest {
                         .err())
                 .contains("insecure=false")
                 .doesNotContain("insecure=true");
-        assertThat(run(Map.of(), COORDINATOR + "--host 192.0.2.1 " + all).err()).contains("Settings[");
+        assertThat(run(Map.of(), COORDINATOR + "--host 192.0.2.1 " + all).err()).contains("Options[");
     }
 
     @Test

@@ -61,13 +61,8 @@ public record NotifyOptions(Optional<Path> webhook, Optional<Path> command, Set<
      *
      * @throws IllegalArgumentException if it does not; the message names the file, but never its content
      */
-    public static void requireAddress(Path file) {
-        try {
-            Webhook.address(file);
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    file + " cannot be read (" + e.getClass().getSimpleName() + ")", e);
-        }
+    public static void requireAddress(Path file) throws IOException {
+        Webhook.address(file);
     }
 
     public NotifyOptions {

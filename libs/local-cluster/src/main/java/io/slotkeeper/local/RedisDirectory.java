@@ -64,14 +64,15 @@ public final class RedisDirectory {
     static String logTail(List<Path> logs) {
         return logs.stream()
                 .filter(Files::exists)
-                .map(log -> log + ":\n" + lastLines(log))
+                .map(log -> log + ":\n" + lastLines(log, LOG_LINES))
                 .collect(Collectors.joining("\n"));
     }
 
-    private static String lastLines(Path log) {
+    /** Returns the end of a log, or why it cannot be read. */
+    public static String lastLines(Path log, int count) {
         try {
             List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
-            return String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
+            return String.join("\n", lines.subList(Math.max(0, lines.size() - count), lines.size()));
         } catch (IOException e) {
             return "(unreadable: " + e.getMessage() + ")";
         }

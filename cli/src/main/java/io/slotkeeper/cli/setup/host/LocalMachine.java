@@ -6,7 +6,7 @@ import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.Cli;
 import io.slotkeeper.cli.command.ClientTls;
-import io.slotkeeper.cli.process.ValidatingLauncher;
+import io.slotkeeper.cli.process.DefaultLauncher;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.procedures.sentinel.CommandEndpoint;
 import io.slotkeeper.resp.ServerReply;
@@ -16,6 +16,7 @@ import java.io.InterruptedIOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
+import java.lang.annotation.Target;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -147,7 +148,7 @@ public final class LocalMachine implements Machine {
     @Override
     public Optional<String> checkSettings(String command, String file, Map<String, String> environment) {
         StringWriter errors = new StringWriter();
-        Cli cli = new Cli(environment, new ValidatingLauncher());
+        Cli cli = new Cli(environment, new DefaultLauncher());
         cli.commandLine().setOut(new PrintWriter(Writer.nullWriter())).setErr(new PrintWriter(errors));
         return cli.execute("config", "check", "--for", command, file) == 0
                 ? Optional.empty()

@@ -3,7 +3,7 @@ package io.slotkeeper.cli.setup.inventory;
 import io.slotkeeper.cli.command.DataBackupCommand;
 import io.slotkeeper.cli.config.ConfigFile;
 import io.slotkeeper.cli.config.ConfiguredDefaults;
-import io.slotkeeper.cli.process.ValidatingLauncher;
+import io.slotkeeper.cli.process.DefaultLauncher;
 import io.slotkeeper.cli.server.RunAgentCommand;
 import io.slotkeeper.cli.server.RunCoordinatorCommand;
 import java.util.LinkedHashMap;
@@ -28,13 +28,13 @@ final class ExtraSettings {
 
     static Map<String, String> ofCoordinator(Field field) {
         return field.isSet()
-                ? read(field, new RunCoordinatorCommand(new ValidatingLauncher()), "--data-dir=unused", RESERVED)
+                ? read(field, new RunCoordinatorCommand(new DefaultLauncher()), "--data-dir=unused", RESERVED)
                 : Map.of();
     }
 
     static Map<String, String> ofAgent(Field field) {
         return field.isSet()
-                ? read(field, new RunAgentCommand(new ValidatingLauncher()), "--name=unused", RESERVED)
+                ? read(field, new RunAgentCommand(new DefaultLauncher()), "--name=unused", RESERVED)
                 : Map.of();
     }
 

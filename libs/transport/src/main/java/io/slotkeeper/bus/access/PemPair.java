@@ -21,7 +21,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
  * @param keys the key manager that supplies both
  * @param chain the certificate, followed by its intermediate certificates
  */
-record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
+public record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
     private static final Map<String, String> SIGNATURES =
             Map.of("EC", "SHA256withECDSA", "RSA", "SHA256withRSA", "EdDSA", "EdDSA");
 
@@ -31,7 +31,7 @@ record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
      * @throws GeneralSecurityException if a file has the wrong contents or the key does not match the certificate; the
      *     message is suitable for users
      */
-    static PemPair read(Path certificate, Path key) throws IOException, GeneralSecurityException {
+    public static PemPair read(Path certificate, Path key) throws IOException, GeneralSecurityException {
         String certificateText = text(certificate);
         String keyText = text(key);
         List<X509Certificate> chain = PemCertificates.parse(certificate.toString(), certificateText);

@@ -3,7 +3,8 @@ package io.slotkeeper.bench.scale;
 import io.slotkeeper.bench.cluster.Disposable;
 import io.slotkeeper.bus.connection.ConnectionManager;
 import io.slotkeeper.bus.connection.PeriodicTimer;
-import io.slotkeeper.cli.process.ServerLifecycle;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.local.FreePorts;
 import io.vertx.core.Context;
@@ -19,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -104,8 +107,14 @@ final class SimulatedAgents implements Disposable, SimulatedAgent.Listener {
             reported.complete(System.nanoTime());
             agents.get(cluster.primaryOf(shard)).report();
         });
-        return ServerLifecycle.awaitStart(
-                reported.thenCombine(commandArrived, Failover::new), "The successor of a dead primary", TIMEOUT);
+        try {
+            return reported.thenCombine(commandArrived, Failover::new)
+                    .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        } catch (CompletionException e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED, "No replica was promoted within " + TIMEOUT.toSeconds() + " s.", e);
+        }
     }
 
     /** Brings the crashed nodes back as replicas. */

@@ -1,18 +1,17 @@
-package io.slotkeeper.cli.process;
+package io.slotkeeper.cli.server;
 
 import io.slotkeeper.agent.Agent;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.AgentProcess;
+import io.slotkeeper.bus.BusOptions;
 import io.slotkeeper.bus.ClusterBus;
 import io.slotkeeper.bus.HazelcastBus;
 import io.slotkeeper.bus.VertxConfiguration;
 import io.slotkeeper.bus.access.ClusterIdentity;
-import io.slotkeeper.bus.access.ClusterRole;
-import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.cli.process.RunningServer;
+import io.slotkeeper.cli.process.StartingServer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -46,8 +45,8 @@ final class HostAgent implements RunningServer {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
     private static final long STEP_TIMEOUT_SECONDS = 10;
 
-    private final HostAgentSettings settings;
-    private final Optional<ClusterIdentity> identity;
+    private final BusOptions member;
+    private final ServerFiles servers;
     private final AgentProcess process;
 
     /** The only thread that uses the fields below. */
@@ -81,43 +80,22 @@ final class HostAgent implements RunningServer {
         }
     }
 
-    /**
-     * Validates the process's own settings without starting anything.
-     *
-     * @throws IllegalArgumentException if a setting is invalid
-     */
-    HostAgent(HostAgentSettings settings) {
-        this.settings = settings;
-        this.identity = settings.membership().identity(ClusterRole.AGENT);
-        this.process = new AgentProcess(Optional.of(settings.name()));
-    }
-
-    /** Throws for the first server whose settings are invalid. */
-    void checkServers() {
-        serverVersions().keySet().forEach(name -> settings.servers().read(name).options(identity));
-    }
-
-    private Map<String, String> serverVersions() {
-        try {
-            return settings.servers().versions();
-        } catch (IOException e) {
-            throw new CommandFailure(ExitCode.USAGE, "The directory of --servers cannot be read (" + e + ").", e);
-        }
+    HostAgent(BusOptions member, ServerFiles servers) {
+        this.member = member;
+        this.servers = servers;
+        this.process = new AgentProcess(Optional.of(member.self().name()));
     }
 
     StartingServer start() {
-        serverVersions();
-        identity.ifPresent(ClusterIdentity::watch);
+        servers.versions();
+        member.identity().ifPresent(ClusterIdentity::watch);
         AgentLogField.install();
-        return StartingServer.of(HazelcastBus.start(
-                        settings.membership().agentBus(settings.name(), settings.zone(), identity))
-                .<RunningServer>map(joined -> {
-                    bus = joined;
-                    var _ = manager.scheduleWithFixedDelay(this::reconcile, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
-                    return this;
-                })
-                .toCompletionStage()
-                .toCompletableFuture());
+        Future<RunningServer> joining = HazelcastBus.start(member).map(joined -> {
+            bus = joined;
+            var _ = manager.scheduleWithFixedDelay(this::reconcile, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            return this;
+        });
+        return StartingServer.of(joining, () -> {});
     }
 
     @Override
@@ -129,14 +107,14 @@ final class HostAgent implements RunningServer {
                         Future.join(agents).transform(_ -> bus.close()).toCompletionStage())
                 .whenComplete((_, _) -> {
                     manager.shutdown();
-                    identity.ifPresent(ClusterIdentity::close);
+                    member.identity().ifPresent(ClusterIdentity::close);
                 });
     }
 
     private void reconcile() {
         Map<String, String> versions;
         try {
-            versions = serverVersions();
+            versions = servers.versions();
             unlisted = false;
         } catch (RuntimeException e) {
             if (!unlisted) {
@@ -166,7 +144,7 @@ final class HostAgent implements RunningServer {
                 && current.filter(agent -> agent.version.equals(version)).isEmpty()
                 && !(failures.containsKey(name) && failures.get(name).delays(version))) {
             try {
-                startAgent(name, version, settings.servers().read(name).options(identity));
+                startAgent(name, version, servers.read(name));
             } catch (RuntimeException e) {
                 onFailure(
                         name,

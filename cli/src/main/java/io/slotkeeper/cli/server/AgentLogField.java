@@ -1,4 +1,4 @@
-package io.slotkeeper.cli.process;
+package io.slotkeeper.cli.server;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
