@@ -1,6 +1,11 @@
 package io.slotkeeper.k8s;
 
+import io.fabric8.kubernetes.api.model.ListOptions;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.RuntimeInfo;
@@ -11,23 +16,22 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.slotkeeper.k8s.api.RedisCoordinatorSet;
 import io.slotkeeper.k8s.api.RedisGroup;
 import io.slotkeeper.k8s.api.RedisResource;
-import io.slotkeeper.k8s.coordinators.PodAddresses;
 import io.slotkeeper.k8s.reconcile.ClusterReconciler;
-import io.slotkeeper.k8s.reconcile.CoordinatorSetReconciler;
-import io.slotkeeper.k8s.reconcile.GroupReconciler;
-import io.slotkeeper.k8s.redis.RespClientDisconnector;
-import io.slotkeeper.k8s.redis.RespPasswordProbe;
-import io.slotkeeper.k8s.render.Ports;
+import io.slotkeeper.k8s.render.Images;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.route.PrimaryRouter;
 import io.slotkeeper.k8s.route.StreamPrimaryFeed;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,13 +46,12 @@ public final class OperatorProcess implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final Operator operator;
-    private final OperatorMetrics metrics = new OperatorMetrics(this::leads, this::areWatchesHealthy);
+    private final OperatorEndpoints endpoints;
     private final OperatorOptions options;
     private final Duration availabilityInterval;
-    private final GroupReconciler groups;
-    private final CoordinatorSetReconciler coordinatorSets;
+    private final ClusterReconciler<RedisGroup> groups;
+    private final ClusterReconciler<RedisCoordinatorSet> coordinatorSets;
     private final PrimaryRouter router;
-    private final Optional<OperatorHealth> health;
     private final CompletableFuture<Void> kindInstalled = new CompletableFuture<>();
     private final CompletableFuture<Void> leadershipLost = new CompletableFuture<>();
     private volatile boolean elected;
@@ -59,23 +62,26 @@ public final class OperatorProcess implements AutoCloseable {
     }
 
     OperatorProcess(KubernetesClient client, OperatorOptions options, ClusterReconciler.ResyncIntervals intervals) {
-        this.operator = new Operator(overrider -> configure(overrider, client, options));
-        ClusterReconciler reconciler = new ClusterReconciler(
-                options.images(),
-                (pods, access) -> PodAddresses.coordinators(pods, Ports.HTTP, access),
-                new RespPasswordProbe(),
-                Clock.systemUTC(),
-                intervals);
-        operator.register(reconciler, settings -> configureNamespaces(settings, options));
         this.options = options;
         this.availabilityInterval = intervals.idle();
-        this.groups = new GroupReconciler(reconciler, new RespClientDisconnector());
-        this.coordinatorSets = new CoordinatorSetReconciler(reconciler);
-        this.router =
-                new PrimaryRouter(client, coordinatorSets.addedTo(groups), StreamPrimaryFeed::new, Clock.systemUTC());
-        this.health = options.httpPort() == 0
-                ? Optional.empty()
-                : Optional.of(new OperatorHealth(options.httpPort(), this::areWatchesHealthy, metrics::scrape));
+        this.endpoints = new OperatorEndpoints(options.httpPort(), this::leads, this::areWatchesHealthy);
+        this.operator = new Operator(overrider -> configure(overrider, client));
+        ClusterReconciler.Settings settings = ClusterReconciler.Settings.of(options.images(), intervals);
+        operator.register(new ClusterReconciler.ForClusters(settings), this::configureNamespaces);
+        this.groups = new ClusterReconciler.ForGroups(settings);
+        this.coordinatorSets = new ClusterReconciler.ForCoordinatorSets(settings);
+        PrimaryRouter.Caches caches = new PrimaryRouter.Caches() {
+            @Override
+            public Stream<Service> services() {
+                return groups.cached(Service.class);
+            }
+
+            @Override
+            public Stream<Pod> pods() {
+                return Stream.concat(groups.cached(Pod.class), coordinatorSets.cached(Pod.class));
+            }
+        };
+        this.router = new PrimaryRouter(client, caches, StreamPrimaryFeed::new, Clock.systemUTC());
     }
 
     private boolean leads() {
@@ -87,10 +93,10 @@ public final class OperatorProcess implements AutoCloseable {
         return info.isStarted() && info.allEventSourcesAreHealthy();
     }
 
-    private void configure(ConfigurationServiceOverrider overrider, KubernetesClient client, OperatorOptions options) {
+    private void configure(ConfigurationServiceOverrider overrider, KubernetesClient client) {
         overrider
                 .withKubernetesClient(client)
-                .withMetrics(metrics)
+                .withMetrics(endpoints)
                 .withCloseClientOnStop(true)
                 .withStopOnInformerErrorDuringStartup(true)
                 .withReconciliationTerminationTimeout(STOP_TIMEOUT);
@@ -117,7 +123,7 @@ public final class OperatorProcess implements AutoCloseable {
         }
     }
 
-    private static void configureNamespaces(ControllerConfigurationOverrider<?> settings, OperatorOptions options) {
+    private void configureNamespaces(ControllerConfigurationOverrider<?> settings) {
         settings.withFieldManager(ResourceNames.MANAGER);
         if (options.namespaces().isEmpty()) {
             settings.watchingAllNamespaces();
@@ -134,7 +140,7 @@ public final class OperatorProcess implements AutoCloseable {
      *     RBAC permissions are missing
      */
     public void start() {
-        health.ifPresent(OperatorHealth::start);
+        endpoints.start();
         boolean managesGroups = registerIfAvailable(RedisGroup.class, groups);
         registerIfAvailable(RedisCoordinatorSet.class, coordinatorSets);
         operator.start();
@@ -144,18 +150,53 @@ public final class OperatorProcess implements AutoCloseable {
     }
 
     private <R extends RedisResource> boolean registerIfAvailable(Class<R> kind, Reconciler<R> reconciler) {
-        KindAvailability availability =
-                new KindAvailability(kind, operator.getKubernetesClient(), options.namespaces());
-        if (availability.check()) {
-            operator.register(reconciler, settings -> configureNamespaces(settings, options));
+        if (isAvailable(kind)) {
+            operator.register(reconciler, this::configureNamespaces);
             return true;
         }
         LOG.warn(
                 "{} resources are not managed, because their CRD or the permission to list them is"
                         + " missing. Apply crd.yaml and clusterrole.yaml from deploy/kubernetes/manifests.",
                 kind.getSimpleName());
-        availability.completeWhenAvailable(kindInstalled, availabilityInterval);
+        Thread.startVirtualThread(() -> awaitAvailability(kind));
         return false;
+    }
+
+    /**
+     * Returns whether the CRD of a kind is installed and its resources may be listed. After an upgrade that may not be so,
+     * because Helm installs no new CRD, and users may maintain the RBAC rules themselves.
+     *
+     * @throws KubernetesClientException if the API server gives no clear answer
+     */
+    private boolean isAvailable(Class<? extends RedisResource> kind) {
+        ListOptions one = new ListOptionsBuilder().withLimit(1L).build();
+        var resources = operator.getKubernetesClient().resources(kind);
+        try {
+            if (options.namespaces().isEmpty()) {
+                resources.inAnyNamespace().list(one);
+            }
+            options.namespaces()
+                    .forEach(namespace -> resources.inNamespace(namespace).list(one));
+            return true;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND && e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private void awaitAvailability(Class<? extends RedisResource> kind) {
+        while (!kindInstalled.isDone()) {
+            LockSupport.parkNanos(availabilityInterval.toNanos());
+            try {
+                if (!kindInstalled.isDone() && isAvailable(kind)) {
+                    kindInstalled.complete(null);
+                }
+            } catch (KubernetesClientException e) {
+                LOG.debug("Cannot check whether {} is installed: {}", kind.getSimpleName(), e.getMessage());
+            }
+        }
     }
 
     /**
@@ -180,15 +221,21 @@ public final class OperatorProcess implements AutoCloseable {
         kindInstalled.cancel(false);
         router.close();
         operator.stop();
-        health.ifPresent(OperatorHealth::close);
+        endpoints.close();
     }
 
-    /** Returns the message of the root cause of a failure. */
-    public static String rootCauseMessage(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) {
-            root = root.getCause();
+    /**
+     * The settings of the Kubernetes operator.
+     *
+     * @param namespaces the namespaces to watch; empty for all
+     * @param images the default images, for clusters whose spec names none
+     * @param leaseNamespace the namespace of the Lease for leader election; empty to run without an election
+     * @param httpPort the port of the health endpoints; 0 to disable them
+     */
+    public record OperatorOptions(
+            Set<String> namespaces, Images images, Optional<String> leaseNamespace, int httpPort) {
+        public OperatorOptions {
+            namespaces = Set.copyOf(namespaces);
         }
-        return root.getMessage() == null ? root.toString() : root.getMessage();
     }
 }

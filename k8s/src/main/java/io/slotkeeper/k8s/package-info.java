@@ -6,7 +6,7 @@
  *   <li>{@code render} turns a spec into Kubernetes resources.
  *   <li>{@code roll} decides which pod a rolling update replaces next.
  *   <li>{@code scale} decides the next scaling step.
- *   <li>{@code coordinators} and {@code redis} are the clients for the coordinators and for the Redis servers.
+ *   <li>{@code coordinators} is the client for the coordinators.
  *   <li>{@code reconcile} carries out the decisions and writes the status.
  *   <li>{@code route} keeps a group's read-write Service on its primary.
  * </ul>

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.slotkeeper.k8s.OperatorProcess.OperatorOptions;
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisCoordinatorSet;
 import io.slotkeeper.k8s.install.OperatorRights;

@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -11,7 +10,6 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
  * @param image the container image; null for the image that the Kubernetes operator was installed with
  * @param resources the container's requests and limits; null for the defaults
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record AgentSpec(
         @JsonPropertyDescription("Container image of the agent. Default: the agent image"
                 + " that the Kubernetes operator was installed with.")

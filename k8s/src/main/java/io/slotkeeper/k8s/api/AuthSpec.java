@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -11,7 +10,6 @@ import io.fabric8.generator.annotation.Size;
  * @param secretName a Secret in the same namespace with the key {@code password} and, during a password rotation, the
  *     key {@code also-accepted}
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record AuthSpec(
         @JsonPropertyDescription("Name of a Secret whose key password holds the Redis password. During a password"
                 + " rotation, the optional key also-accepted holds a second valid password.")

@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
@@ -31,7 +30,6 @@ import java.util.Objects;
         value = "has(self.volumeClaim) != has(self.s3)",
         message = BackupSpec.NEEDS_ONE_TARGET,
         reason = "FieldValueInvalid")
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record BackupSpec(
         @JsonPropertyDescription(
                 "Cron expression in UTC (minute, hour, day of month, month, day of week), for example 15 2 * * *.")

@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
@@ -22,7 +21,6 @@ import java.util.Objects;
         value = "has(self.restore) != has(self.server)",
         message = "set either restore or server",
         reason = "FieldValueInvalid")
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record BootstrapSpec(
         @JsonPropertyDescription("Backup to restore. Set either restore or server. Default: none.")
         Restore restore,
@@ -50,7 +48,6 @@ public record BootstrapSpec(
             value = "has(self.volumeClaim) != has(self.s3)",
             message = "set either volumeClaim or s3",
             reason = "FieldValueInvalid")
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Restore(
             @JsonPropertyDescription(
                     "Path of a backup, a series of backups or an RDB file, below the root of the volume"
@@ -69,7 +66,6 @@ public record BootstrapSpec(
             S3Spec s3) {}
 
     /** A running server, Sentinel or cluster node. */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Server(
             @JsonPropertyDescription(
                     "redis://HOST:PORT, or rediss:// for TLS, of a server, a Sentinel or any cluster node.")

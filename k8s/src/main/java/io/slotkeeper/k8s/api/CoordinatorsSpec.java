@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
@@ -33,7 +32,6 @@ import java.util.Objects;
         message = CoordinatorsSpec.SHARED_IS_FIXED,
         fieldPath = ".shared",
         reason = "FieldValueForbidden")
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record CoordinatorsSpec(
         @JsonPropertyDescription("Number of coordinators: 1, 3 or 5. Three tolerate the loss of"
                 + " one, and five tolerate the loss of two. Can be changed while the cluster runs.")

@@ -1,7 +1,6 @@
 package io.slotkeeper.k8s.api;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
@@ -19,7 +18,6 @@ import java.util.Objects;
         value = "!has(self.enabled) || self.enabled || !(self.api || has(self.caSecretName))",
         message = "api and caSecretName need encryption: remove them, or enabled",
         reason = "FieldValueInvalid")
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record EncryptionSpec(
         @JsonPropertyDescription("Whether agents and coordinators use mutual TLS. A change replaces the pods."
                 + " Default: true. With false, every pod that reaches them can read and change all data.")

@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -21,7 +20,6 @@ import java.util.Objects;
  * @param failbackAfterSeconds how long a shard must be healthy before it switches over to a preferred replica, 1 to
  *     86400; null for never
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record FailoverSpec(
         @JsonPropertyDescription("How long a primary may accept writes without a lease renewal, in milliseconds."
                 + " The primary of a lost host is replaced about 100 ms after that."

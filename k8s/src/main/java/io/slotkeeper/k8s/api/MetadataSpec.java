@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import java.util.Map;
@@ -8,7 +7,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /** Labels and annotations that the user adds to resources. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record MetadataSpec(
         @JsonPropertyDescription("Additional labels. Default: none.") @Size(max = 64)
         Map<String, String> labels,

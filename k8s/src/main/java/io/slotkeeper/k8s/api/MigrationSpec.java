@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -14,7 +13,6 @@ import java.util.Objects;
  * @param bigKeys how to handle slots that hold a big key
  * @param bigKeyBytes the memory usage above which a key counts as big, 1024 to 2^31-1
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record MigrationSpec(
         @JsonPropertyDescription("Maximum number of keys to migrate per second. 0 means no limit.")
         @Min(0)

@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
@@ -16,7 +15,6 @@ import java.util.Objects;
  * @param podServices the type of the Service that each Redis pod gets; null for none
  * @param serviceMetadata additions to all Services; null for none
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record NetworkSpec(
         @JsonPropertyDescription("Whether to create NetworkPolicies that admit other pods only"
                 + " to the Redis, metrics, REST, topology and bridge ports.")

@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
@@ -20,7 +19,6 @@ import java.util.TreeMap;
  * @param nodeSelector the labels that a Kubernetes node must have
  * @param tolerations the tolerations of the pods
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record PlacementSpec(
         @JsonPropertyDescription("Kubernetes node label whose value is the failure domain (zone).")
         @Default(PlacementSpec.ZONE_LABEL)

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
-import java.util.Optional;
 
 /** The custom resource that describes a sharded Redis cluster and its coordinators. */
 @Group(RedisCluster.GROUP)
@@ -52,11 +51,6 @@ public final class RedisCluster extends CustomResource<RedisClusterSpec, RedisCl
 
     private static final long serialVersionUID = 1L;
 
-    /** Creates a resource without a name, spec or status. */
-    public RedisCluster() {
-        super();
-    }
-
     @Override
     public RedisClusterSpec clusterSpec() {
         return getSpec();
@@ -70,17 +64,5 @@ public final class RedisCluster extends CustomResource<RedisClusterSpec, RedisCl
     @Override
     public void replaceStatus(RedisClusterStatus newStatus) {
         setStatus(newStatus);
-    }
-
-    @Override
-    public RedisResource statusOnly() {
-        RedisCluster patch = new RedisCluster();
-        patch.setStatus(getStatus());
-        return patch;
-    }
-
-    @Override
-    public Optional<String> masterName() {
-        return Optional.empty();
     }
 }

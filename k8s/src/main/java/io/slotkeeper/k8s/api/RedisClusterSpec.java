@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -66,7 +65,6 @@ import java.util.Objects;
         message = "bootstrap cannot be added to an existing cluster: use slotkeeper restore or slotkeeper import",
         fieldPath = ".bootstrap",
         reason = "FieldValueForbidden")
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record RedisClusterSpec(
         @JsonPropertyDescription("Number of shards. Each shard owns a share of the hash slots.")
         @SpecReplicas
@@ -197,5 +195,15 @@ public record RedisClusterSpec(
     /** Returns the number of Redis pods in each shard: the primary and its replicas. */
     public int podsPerShard() {
         return replicasPerShard + 1;
+    }
+
+    /**
+     * The retention policy for volumes whose StatefulSet is deleted. The constants have the same names as in Kubernetes.
+     */
+    public enum VolumePolicy {
+        /** The volumes are kept, and a new pod with the same name finds its data again. */
+        Retain,
+        /** The volumes are deleted. */
+        Delete
     }
 }

@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
@@ -23,7 +22,6 @@ import java.util.List;
  * @param lastBackup the completion time of the last successful scheduled backup, in UTC; null if there is none
  * @param conditions Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked, BackupFailed and PodsColocated
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record RedisClusterStatus(
         @JsonPropertyDescription("Generation of the spec that this status describes.")
         Long observedGeneration,
@@ -91,7 +89,6 @@ public record RedisClusterStatus(
      * @param primary the name of the primary's pod
      * @param slots the number of slots that the shard owns
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ShardSummary(
             @JsonPropertyDescription("Shard ID that the coordinators assigned, such as s1.")
             String id,
@@ -112,7 +109,6 @@ public record RedisClusterStatus(
      * @param uid the UID of the deleted pod
      * @param since the time of the deletion, in UTC
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record UpdateStep(
             @JsonPropertyDescription("Name of the pod.") String pod,
 
@@ -131,7 +127,6 @@ public record RedisClusterStatus(
      * @param progress for example {@code 512 of 4096 slots}
      * @param text a description of the operation
      */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record OperationSummary(
             @JsonPropertyDescription("Operation ID, as listed by slotkeeper operations.")
             Long id,

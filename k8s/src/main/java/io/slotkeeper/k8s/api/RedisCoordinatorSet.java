@@ -1,12 +1,14 @@
 package io.slotkeeper.k8s.api;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
-import java.util.Optional;
+import java.util.List;
 
 /** The custom resource that describes coordinators which many {@link RedisGroup}s share. */
 @Group(RedisCluster.GROUP)
@@ -29,14 +31,9 @@ import java.util.Optional;
         name = "Age",
         type = AdditionalPrinterColumn.Type.DATE,
         jsonPath = ".metadata.creationTimestamp")
-public final class RedisCoordinatorSet extends CustomResource<RedisCoordinatorSetSpec, RedisCoordinatorSetStatus>
+public final class RedisCoordinatorSet extends CustomResource<RedisCoordinatorSetSpec, RedisCoordinatorSet.Status>
         implements Namespaced, RedisResource {
     private static final long serialVersionUID = 1L;
-
-    /** Creates a resource without a name, spec or status. */
-    public RedisCoordinatorSet() {
-        super();
-    }
 
     @Override
     public RedisClusterSpec clusterSpec() {
@@ -50,19 +47,36 @@ public final class RedisCoordinatorSet extends CustomResource<RedisCoordinatorSe
 
     @Override
     public void replaceStatus(RedisClusterStatus newStatus) {
-        setStatus(new RedisCoordinatorSetStatus(
+        setStatus(new Status(
                 newStatus.observedGeneration(), newStatus.mapVersion(), newStatus.leader(), newStatus.conditions()));
     }
 
-    @Override
-    public RedisResource statusOnly() {
-        RedisCoordinatorSet patch = new RedisCoordinatorSet();
-        patch.setStatus(getStatus());
-        return patch;
-    }
+    /** The observed state of shared coordinators. The fields are those of {@link RedisGroup.Status}, but no condition depends on a group. */
+    public record Status(
+            @JsonPropertyDescription("Generation of the spec that this status describes.")
+            Long observedGeneration,
 
-    @Override
-    public Optional<String> masterName() {
-        return Optional.empty();
+            @JsonPropertyDescription("Version of the coordinators' map, which grows with every change of a group.")
+            Long mapVersion,
+
+            @JsonPropertyDescription("The leading coordinator.")
+            String leader,
+
+            @JsonPropertyDescription("The conditions of a RedisGroup. Ready means that the coordinators have a leader.")
+            List<Condition> conditions) {
+        RedisClusterStatus asCluster() {
+            return new RedisClusterStatus(
+                    observedGeneration,
+                    null,
+                    null,
+                    mapVersion,
+                    leader,
+                    List.of(),
+                    List.of(),
+                    null,
+                    List.of(),
+                    null,
+                    conditions);
+        }
     }
 }

@@ -1,16 +1,15 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContext;
+import io.slotkeeper.k8s.api.RedisClusterSpec.VolumePolicy;
 import java.util.List;
 
 /** The desired state of shared coordinators. The fields are those of {@link RedisGroupSpec}, and get their defaults in {@link #asCluster}. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record RedisCoordinatorSetSpec(
         @JsonPropertyDescription("The coordinators, which control failovers and answer Sentinel clients.")
         @Default("{}")

@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -13,6 +12,7 @@ import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
 import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.k8s.api.RedisClusterSpec.VolumePolicy;
 import java.util.List;
 import java.util.Objects;
 
@@ -68,7 +68,6 @@ import java.util.Objects;
         message = "bootstrap cannot be added to an existing group: use slotkeeper restore or slotkeeper import",
         fieldPath = ".bootstrap",
         reason = "FieldValueForbidden")
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record RedisGroupSpec(
         @JsonPropertyDescription("Number of replicas, in addition to the primary."
                 + " With 0, the group is unavailable while its pod is down.")
@@ -211,4 +210,23 @@ public record RedisGroupSpec(
                 bootstrap,
                 encryption);
     }
+
+    /**
+     * The settings for rolling updates of a group. An omitted field is null, and gets the default of {@link UpdateSpec}.
+     *
+     * @param stepTimeoutSeconds how long a replaced pod may take to get back in sync, 10 to 86400
+     * @param allowDowntime whether to restart a primary that has no replica
+     */
+    public record GroupUpdateSpec(
+            @JsonPropertyDescription("How long a replaced pod may take to get back in"
+                    + " sync before the rolling update stops, in seconds.")
+            @Min(10)
+            @Max(86_400)
+            @Default("600")
+            Integer stepTimeoutSeconds,
+
+            @JsonPropertyDescription("Whether to restart a primary that has no replica."
+                    + " The group is unavailable during the restart.")
+            @Default("false")
+            Boolean allowDowntime) {}
 }

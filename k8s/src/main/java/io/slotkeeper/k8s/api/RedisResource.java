@@ -21,9 +21,8 @@ public sealed interface RedisResource extends HasMetadata permits RedisCluster, 
     /** Replaces the status of this object, without calling the API server. */
     void replaceStatus(RedisClusterStatus status);
 
-    /** Returns a resource of the same kind that has only this one's status, for a server-side apply. */
-    RedisResource statusOnly();
-
     /** Returns the name of the group for agents and Sentinel clients; empty if the servers run in cluster mode. */
-    Optional<String> masterName();
+    default Optional<String> masterName() {
+        return Optional.empty();
+    }
 }

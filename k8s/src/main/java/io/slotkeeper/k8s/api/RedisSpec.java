@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
@@ -25,7 +24,6 @@ import java.util.TreeMap;
  * @param modules the arguments of {@code loadmodule} directives, or {@link #BUNDLED_MODULES}
  * @param podTemplate additions to the pods; null for none
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record RedisSpec(
         @JsonPropertyDescription("Container image of Redis 6.2, 7 or 8, or a Valkey"
                 + " image that provides redis-server and redis-cli.")

@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -21,7 +20,6 @@ import io.fabric8.generator.annotation.ValidationRule;
         value = "has(self.secretName) || has(self.serviceAccountName)",
         message = S3Spec.NEEDS_CREDENTIALS,
         reason = "FieldValueRequired")
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record S3Spec(
         @JsonPropertyDescription("Name of an existing bucket.")
         @Required

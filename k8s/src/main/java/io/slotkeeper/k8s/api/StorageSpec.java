@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -18,7 +17,6 @@ import io.fabric8.generator.annotation.ValidationRule;
         message = "the storage class of a volume cannot be changed",
         fieldPath = ".storageClassName",
         reason = "FieldValueForbidden")
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record StorageSpec(
         @JsonPropertyDescription(
                 "Size of each volume, for example 10Gi. Can be increased if the storage class allows volume expansion.")

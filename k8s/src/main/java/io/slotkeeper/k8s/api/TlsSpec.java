@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -11,7 +10,6 @@ import io.fabric8.generator.annotation.Size;
  * @param secretName a Secret in the same namespace with the keys {@code tls.crt}, {@code tls.key} and {@code ca.crt}
  * @param announceNames whether a new resource announces names that the certificate has; null for yes
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record TlsSpec(
         @JsonPropertyDescription(
                 "Name of a Secret with the keys tls.crt, tls.key and ca.crt, such as cert-manager creates.")

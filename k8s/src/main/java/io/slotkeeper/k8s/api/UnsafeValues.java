@@ -60,13 +60,9 @@ public final class UnsafeValues {
     private UnsafeValues() {}
 
     /** Returns the reason why a directive must not have this value, or empty if the value is safe. */
-    public static Optional<String> reason(String directive, String value) {
-        return violation(RULES, directive, value);
-    }
-
-    /** Like {@link #reason}, for a server without cluster mode. */
-    public static Optional<String> reasonInGroup(String directive, String value) {
-        return reason(directive, value).or(() -> violation(STANDALONE_RULES, directive, value));
+    public static Optional<String> reason(String directive, String value, boolean standalone) {
+        return violation(RULES, directive, value)
+                .or(() -> violation(standalone ? STANDALONE_RULES : Map.of(), directive, value));
     }
 
     private static Optional<String> violation(Map<String, Rule> rules, String directive, String value) {

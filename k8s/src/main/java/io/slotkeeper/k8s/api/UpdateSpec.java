@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -14,7 +13,6 @@ import java.util.Objects;
  * @param stepTimeoutSeconds how long a replaced pod may take to get back in sync, 10 to 86400
  * @param allowDowntime whether to restart a primary that has no replica
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record UpdateSpec(
         @JsonPropertyDescription("Maximum number of shards that are updated in parallel, one pod in each.")
         @Min(1)

@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -14,7 +13,6 @@ import io.fabric8.generator.annotation.Size;
  * @param secretName a Secret in the same namespace with the key {@code password} and, during a password rotation, the
  *     key {@code also-accepted}
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record UserSpec(
         @JsonPropertyDescription("User name. Must not be default, because the agents authenticate as that user.")
         @Required

@@ -7,11 +7,12 @@ import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.StopSignal;
 import io.slotkeeper.commandline.Terminal;
-import io.slotkeeper.k8s.OperatorOptions;
 import io.slotkeeper.k8s.OperatorProcess;
+import io.slotkeeper.k8s.OperatorProcess.OperatorOptions;
 import io.slotkeeper.k8s.render.Images;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -116,7 +117,7 @@ final class OperatorCommand implements Callable<Integer> {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "The Kubernetes operator cannot start with the API server " + server.getMasterUrl() + ": "
-                            + OperatorProcess.rootCauseMessage(e)
+                            + rootCauseMessage(e)
                             + ". Install the CRD and the RBAC rules from deploy/kubernetes first; see docs/kubernetes.md.",
                     e);
         }
@@ -127,9 +128,18 @@ final class OperatorCommand implements Callable<Integer> {
         return new OperatorOptions(
                 Set.copyOf(namespaces),
                 new Images(
-                        Optional.ofNullable(coordinatorImage).orElse(defaults.coordinator()),
-                        Optional.ofNullable(agentImage).orElse(defaults.agent())),
+                        Objects.requireNonNullElse(coordinatorImage, defaults.coordinator()),
+                        Objects.requireNonNullElse(agentImage, defaults.agent())),
                 Optional.ofNullable(leaseNamespace),
                 httpPort);
+    }
+
+    /** Returns the message of the root cause of a failure. */
+    private static String rootCauseMessage(Throwable failure) {
+        Throwable root = failure;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        return root.getMessage() == null ? root.toString() : root.getMessage();
     }
 }

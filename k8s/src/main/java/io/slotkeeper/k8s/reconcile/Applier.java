@@ -1,17 +1,21 @@
 package io.slotkeeper.k8s.reconcile;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
+import static io.slotkeeper.k8s.reconcile.LivePods.annotation;
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -19,8 +23,10 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.slotkeeper.k8s.api.RedisResource;
+import io.slotkeeper.k8s.reconcile.Conditions.ClusterEvent;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.roll.RollPlan.ReplacePod;
+import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -28,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,11 +44,8 @@ import org.slf4j.LoggerFactory;
  * <p>Resources are changed by server-side apply with the field manager {@link ResourceNames#MANAGER}, so repeating a
  * change has no effect. Methods block. The class is stateless.
  */
-public final class Applier {
+final class Applier {
     private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
-    private static final int FORBIDDEN = 403;
-    private static final int NOT_FOUND = 404;
-    private static final int CONFLICT = 409;
     private static final PatchContext APPLY = new PatchContext.Builder()
             .withPatchType(PatchType.SERVER_SIDE_APPLY)
             .withFieldManager(ResourceNames.MANAGER)
@@ -59,19 +63,19 @@ public final class Applier {
     private final KubernetesClient client;
 
     /** Creates an applier. The caller must keep the client open while the applier is in use. */
-    public Applier(KubernetesClient client) {
+    Applier(KubernetesClient client) {
         this.client = client;
     }
 
     /** Applies a resource if it is missing or differs from the desired state. */
     void apply(HasMetadata desired, LiveResources live) {
-        Optional<HasMetadata> existing = live.find(desired);
+        Optional<? extends HasMetadata> existing = live.find(desired);
         if (existing.isEmpty() || Drift.differs(desired, existing.get())) {
             LOG.info(
                     "{} {}/{} is being {}.",
                     desired.getKind(),
                     desired.getMetadata().getNamespace(),
-                    desired.getMetadata().getName(),
+                    name(desired),
                     existing.isEmpty() ? "created" : "updated");
             client.resource(desired).patch(APPLY);
         }
@@ -127,23 +131,27 @@ public final class Applier {
         return new Claims(client, names);
     }
 
-    /** Changes only the retention policy, so it is safe while the cluster is paused. */
+    /**
+     * Corrects a StatefulSet of a release up to 0.2.0, which has {@code whenScaled: Delete}. No pod restarts for this, so it
+     * is safe while the cluster is paused.
+     */
     void retainClaimsWhenScaled(StatefulSet set) {
+        var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
+        if (policy == null || !"Delete".equals(policy.getWhenScaled())) {
+            return;
+        }
         LOG.info(
                 "StatefulSet {}/{} now keeps its volumes when it is scaled down.",
                 set.getMetadata().getNamespace(),
-                set.getMetadata().getName());
-        String patch = "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenScaled\":\"Retain\"}}}";
-        tryUnlessChanged(() -> client.resource(set).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+                name(set));
+        tryUnlessChanged(() -> merge(
+                set, Map.of("spec", Map.of("persistentVolumeClaimRetentionPolicy", Map.of("whenScaled", "Retain")))));
     }
 
     /** Deletes a resource that the spec no longer needs. Does nothing if the resource is already gone. */
     void delete(HasMetadata resource) {
         LOG.info(
-                "Deleting {} {}/{}.",
-                resource.getKind(),
-                resource.getMetadata().getNamespace(),
-                resource.getMetadata().getName());
+                "Deleting {} {}/{}.", resource.getKind(), resource.getMetadata().getNamespace(), name(resource));
         client.resource(resource).delete();
     }
 
@@ -168,10 +176,22 @@ public final class Applier {
             call.run();
             return true;
         } catch (KubernetesClientException e) {
-            if (e.getCode() != CONFLICT && e.getCode() != NOT_FOUND) {
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;
             }
             return false;
+        }
+    }
+
+    /** Runs an API call. Returns empty if the Kubernetes operator lacks the permission for it. */
+    static <T> Optional<T> unlessForbidden(Supplier<T> call) {
+        try {
+            return Optional.of(call.get());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw e;
+            }
+            return Optional.empty();
         }
     }
 
@@ -182,20 +202,17 @@ public final class Applier {
 
     /** An operator with Roles only may not read nodes. Kubernetes 1.35 copies their topology labels to the pods. */
     private Map<String, String> machineLabels(Pod pod) {
-        try {
-            Node machine = client.nodes().withName(pod.getSpec().getNodeName()).get();
-            return machine == null ? Map.of() : machine.getMetadata().getLabels();
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != FORBIDDEN) {
-                throw e;
-            }
-            return pod.getMetadata().getLabels();
-        }
+        return unlessForbidden(() -> Optional.ofNullable(client.nodes()
+                                .withName(pod.getSpec().getNodeName())
+                                .get())
+                        .map(machine -> machine.getMetadata().getLabels())
+                        .orElse(Map.of()))
+                .orElse(pod.getMetadata().getLabels());
     }
 
     /** Sets an annotation of a pod, unless it has that value. A merge patch leaves the applied annotations alone. */
     void annotate(Pod pod, String name, String value) {
-        if (!value.equals(pod.getMetadata().getAnnotations().get(name))) {
+        if (!value.equals(annotation(pod, name))) {
             mergeMetadata(pod, Map.of("uid", pod.getMetadata().getUid(), "annotations", Map.of(name, value)));
         }
     }
@@ -205,14 +222,14 @@ public final class Applier {
      * included because an apply would otherwise remove it.
      */
     void annotateAgentRestarts(Pod pod, int restarts) {
-        String zone = pod.getMetadata().getAnnotations().get(ResourceNames.ZONE);
+        String zone = annotation(pod, ResourceNames.ZONE);
         annotate(pod, Map.of(ResourceNames.ZONE, zone, ResourceNames.AGENT_RESTARTS, Integer.toString(restarts)));
     }
 
     private void annotate(Pod pod, Map<String, String> annotations) {
         Pod annotated = new PodBuilder()
                 .withNewMetadata()
-                .withName(pod.getMetadata().getName())
+                .withName(name(pod))
                 .withNamespace(pod.getMetadata().getNamespace())
                 // With the UID, the apply cannot try to recreate a pod that has been deleted.
                 .withUid(pod.getMetadata().getUid())
@@ -231,18 +248,16 @@ public final class Applier {
                 pod, Map.of("resourceVersion", pod.getMetadata().getResourceVersion(), "labels", Map.of(label, value)));
     }
 
-    private void mergeMetadata(Pod pod, Map<String, Object> metadata) {
-        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
-        tryUnlessChanged(() -> client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+    /** Changes metadata with a merge patch, unless the resource has changed concurrently. */
+    void mergeMetadata(HasMetadata resource, Object metadata) {
+        tryUnlessChanged(() -> merge(resource, Map.of("metadata", metadata)));
     }
 
-    /**
-     * Reads a cluster from the API server, bypassing the cache. Returns empty if the cluster is deleted or being
-     * deleted.
-     */
-    <R extends RedisResource> Optional<R> current(R cluster) {
-        return Optional.ofNullable(client.resource(cluster).get())
-                .filter(existing -> existing.getMetadata().getDeletionTimestamp() == null);
+    void merge(HasMetadata resource, Map<String, ?> fields) {
+        client.resource(resource)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        client.getKubernetesSerialization().asJson(fields));
     }
 
     /** Reads the StatefulSets of a cluster from the API server, bypassing the cache. */
@@ -260,36 +275,15 @@ public final class Applier {
      * event or the operator may not read events.
      */
     Optional<String> podCreationFailure(StatefulSet set) {
-        try {
-            return client
-                    .v1()
-                    .events()
-                    .inNamespace(set.getMetadata().getNamespace())
-                    .withField("involvedObject.uid", set.getMetadata().getUid())
-                    .list()
-                    .getItems()
-                    .stream()
-                    .filter(event -> "FailedCreate".equals(event.getReason()))
-                    .max(Comparator.comparing(event -> Objects.requireNonNullElse(event.getLastTimestamp(), "")))
-                    .map(Event::getMessage);
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != FORBIDDEN) {
-                throw e;
-            }
-            return Optional.empty();
-        }
-    }
-
-    /** Returns the Secret with this name, or empty if it does not exist. */
-    Optional<Secret> secret(String namespace, String name) {
-        return Optional.ofNullable(
-                client.secrets().inNamespace(namespace).withName(name).get());
-    }
-
-    /** Returns the ConfigMap with this name, or empty if it does not exist. */
-    Optional<ConfigMap> configMap(String namespace, String name) {
-        return Optional.ofNullable(
-                client.configMaps().inNamespace(namespace).withName(name).get());
+        return unlessForbidden(client.v1()
+                        .events()
+                        .inNamespace(set.getMetadata().getNamespace())
+                        .withField("involvedObject.uid", set.getMetadata().getUid())::list)
+                .stream()
+                .flatMap(events -> events.getItems().stream())
+                .filter(event -> "FailedCreate".equals(event.getReason()))
+                .max(Comparator.comparing(event -> Objects.requireNonNullElse(event.getLastTimestamp(), "")))
+                .map(Event::getMessage);
     }
 
     /** Creates a Job, unless one of that name exists. A Job cannot be changed. */
@@ -305,8 +299,8 @@ public final class Applier {
                         : client.resource(secret)::update);
     }
 
-    /** Reads a custom resource from the API server; empty if it does not exist. */
-    <R extends RedisResource> Optional<R> resource(Class<R> kind, String namespace, String name) {
+    /** Reads a resource from the API server; empty if it does not exist. */
+    <R extends HasMetadata> Optional<R> resource(Class<R> kind, String namespace, String name) {
         return Optional.ofNullable(
                 client.resources(kind).inNamespace(namespace).withName(name).get());
     }
@@ -326,7 +320,7 @@ public final class Applier {
      */
     void recordEvent(RedisResource cluster, ClusterEvent clusterEvent, Instant now) {
         String namespace = cluster.getMetadata().getNamespace();
-        String name = cluster.getMetadata().getName();
+        String name = name(cluster);
         LOG.info("{}/{}: {}: {}", namespace, name, clusterEvent.reason(), clusterEvent.text());
         String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
         Event event = new EventBuilder()
@@ -334,29 +328,23 @@ public final class Applier {
                 .withGenerateName(name + ".")
                 .withNamespace(namespace)
                 .endMetadata()
-                .withNewInvolvedObject()
-                .withApiVersion(cluster.getApiVersion())
-                .withKind(cluster.getKind())
-                .withNamespace(namespace)
-                .withName(name)
-                .withUid(cluster.getMetadata().getUid())
-                .endInvolvedObject()
+                .withInvolvedObject(new ObjectReference(
+                        cluster.getApiVersion(),
+                        null,
+                        cluster.getKind(),
+                        name,
+                        namespace,
+                        null,
+                        cluster.getMetadata().getUid()))
                 .withType(clusterEvent.warning() ? "Warning" : "Normal")
                 .withReason(clusterEvent.reason())
                 .withMessage(clusterEvent.text())
                 .withFirstTimestamp(time)
                 .withLastTimestamp(time)
                 .withCount(1)
-                .withNewSource()
-                .withComponent(ResourceNames.MANAGER)
-                .endSource()
+                .withNewSource(ResourceNames.MANAGER, null)
                 .build();
-        try {
-            client.resource(event).create();
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != FORBIDDEN) {
-                throw e;
-            }
+        if (unlessForbidden(client.resource(event)::create).isEmpty()) {
             LOG.warn(
                     "Cannot record an event for {}/{}: the Kubernetes operator"
                             + " is not permitted to create events. Reapply its ClusterRole.",
@@ -367,9 +355,42 @@ public final class Applier {
 
     /** Writes the status that the given object has. */
     void writeStatus(RedisResource cluster) {
-        RedisResource patch = cluster.statusOnly();
-        patch.getMetadata().setName(cluster.getMetadata().getName());
-        patch.getMetadata().setNamespace(cluster.getMetadata().getNamespace());
+        RedisResource patch = client.getKubernetesSerialization().clone(cluster);
+        ((CustomResource<?, ?>) patch).setSpec(null);
+        patch.setMetadata(new ObjectMetaBuilder()
+                .withName(name(cluster))
+                .withNamespace(cluster.getMetadata().getNamespace())
+                .build());
         client.resource(patch).subresource("status").patch(APPLY);
+    }
+
+    /**
+     * Maps an error of the API server to a condition reason that users can look up.
+     *
+     * <pre>
+     * status    reason              meaning
+     * 401, 403  QuotaExceeded       the message mentions a quota
+     *           VolumeCannotGrow    the message says that the storage class does not support resizing
+     *           NotPermitted        any other message: the Kubernetes operator lacks a permission
+     * 404       TypeNotInstalled    the API server does not know the resource type
+     * 422       RefusedByApiServer  the resource is invalid, for example because an immutable field changed
+     * other     ApiServerFailed
+     * </pre>
+     */
+    static String reason(KubernetesClientException e) {
+        return switch (e.getCode()) {
+            case 401, 403 -> ofForbidden(String.valueOf(e.getMessage()));
+            case 404 -> "TypeNotInstalled";
+            case 422 -> "RefusedByApiServer";
+            default -> "ApiServerFailed";
+        };
+    }
+
+    /** Classifies by message, because admission controllers and RBAC reject requests with the same status code. */
+    private static String ofForbidden(String message) {
+        if (message.contains("exceeded quota") || message.contains("failed quota")) {
+            return "QuotaExceeded";
+        }
+        return message.contains("must support resize") ? "VolumeCannotGrow" : "NotPermitted";
     }
 }

@@ -1,6 +1,9 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.List;
@@ -20,15 +23,14 @@ final class Bootstrap {
     private final Optional<JobDiagnosis> job;
     private final boolean wanted;
 
-    Bootstrap(ClusterActions actions, LiveResources live, ClusterPods pods) {
+    Bootstrap(ClusterActions actions, LiveResources live, List<Pod> pods) {
         this.actions = actions;
-        this.wanted = actions.cluster().clusterSpec().bootstrap() != null;
+        this.wanted = actions.spec().bootstrap() != null;
         this.job = live.all(Job.class)
-                .filter(each ->
-                        each.getMetadata().getName().equals(actions.names().bootstrap()))
+                .filter(each -> name(each).equals(actions.names().bootstrap()))
                 .filter(each -> each.hasOwnerReferenceFor(actions.cluster()))
                 .findFirst()
-                .map(each -> new JobDiagnosis(each, pods.of(ResourceNames.BOOTSTRAP)));
+                .map(each -> new JobDiagnosis(each, LivePods.ofComponent(pods, ResourceNames.BOOTSTRAP)));
     }
 
     /** Returns whether the data is yet to be loaded. */

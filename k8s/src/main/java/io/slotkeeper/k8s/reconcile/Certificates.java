@@ -1,5 +1,8 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.annotation;
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+
 import io.fabric8.kubernetes.api.model.Secret;
 import io.slotkeeper.certs.Credential;
 import io.slotkeeper.certs.Pem;
@@ -56,8 +59,9 @@ record Certificates(ClusterActions actions, RedisResource owner) {
         ResourceNames names = ResourceNames.of(owner);
         try {
             Credential authority = authority(names);
-            Secret coordinators =
-                    ownsCoordinators() ? renewCoordinators(authority, names) : required(names.coordinatorCertificate());
+            Secret coordinators = actions.ownsCoordinators()
+                    ? renewCoordinators(authority, names)
+                    : required(names.coordinatorCertificate());
             if (actions.names().hasNodes()) {
                 renewAgents(authority, coordinators);
             }
@@ -72,7 +76,7 @@ record Certificates(ClusterActions actions, RedisResource owner) {
 
     private Credential authority(ResourceNames names) throws GeneralSecurityException {
         String given = owner.clusterSpec().encryption().caSecretName();
-        if (given != null || !ownsCoordinators()) {
+        if (given != null || !actions.ownsCoordinators()) {
             String name = Objects.requireNonNullElse(given, names.authority());
             return credential(required(name))
                     .filter(found -> found.certificate().getBasicConstraints() >= 0)
@@ -95,7 +99,7 @@ record Certificates(ClusterActions actions, RedisResource owner) {
                 new LinkedHashSet<>(secret.map(Certificates::authorities).orElse(List.of()));
         Instant since = trusted.add(authority.certificate())
                 ? now()
-                : secret.map(found -> found.getMetadata().getAnnotations().get(TRUSTED_SINCE))
+                : secret.map(found -> annotation(found, TRUSTED_SINCE))
                         .map(Instant::parse)
                         .orElse(Instant.EPOCH);
         Credential credential = secret.flatMap(Certificates::credential).orElse(null);
@@ -148,7 +152,7 @@ record Certificates(ClusterActions actions, RedisResource owner) {
         }
         if (credential == null
                 || (authorityInUse && (isDue(credential) || !authority.hasIssued(credential.certificate())))) {
-            String group = ownsCoordinators() ? "" : ",OU=" + AgentScope.UNIT_PREFIX + names.cluster();
+            String group = actions.ownsCoordinators() ? "" : ",OU=" + AgentScope.UNIT_PREFIX + names.cluster();
             credential = authority.issue(
                     "CN=" + names.prefix() + ",OU=slotkeeper-agent" + group, List.of(names.nodes()), now(), VALIDITY);
         }
@@ -182,25 +186,23 @@ record Certificates(ClusterActions actions, RedisResource owner) {
             existing.ifPresent(secret -> desired.getMetadata()
                     .setResourceVersion(secret.getMetadata().getResourceVersion()));
             if (!actions.applier().save(desired)) {
-                throw new GeneralSecurityException(
-                        "the Secret " + desired.getMetadata().getName() + " has just changed");
+                throw new GeneralSecurityException("the Secret " + name(desired) + " has just changed");
             }
-            existing.ifPresent(secret -> actions.recordEvent(
-                    "CertificateRenewed", "the Secret " + secret.getMetadata().getName() + " was updated"));
+            existing.ifPresent(
+                    secret -> actions.recordEvent("CertificateRenewed", "the Secret " + name(secret) + " was updated"));
         }
         return desired;
     }
 
     private Secret required(String name) throws GeneralSecurityException {
-        return actions.applier()
-                .secret(actions.names().namespace(), name)
+        return actions.secret(name)
                 .orElseThrow(() -> new GeneralSecurityException(
                         "there is no Secret " + name + "; no changes are applied until it exists"));
     }
 
     /** A Secret that a deleted resource of the same name has left is taken over. */
     private Optional<Secret> own(String name) throws NameTakenException {
-        Optional<Secret> secret = actions.applier().secret(actions.names().namespace(), name);
+        Optional<Secret> secret = actions.secret(name);
         if (secret.isPresent()
                 && !secret.get()
                         .getMetadata()
@@ -210,10 +212,6 @@ record Certificates(ClusterActions actions, RedisResource owner) {
             throw new NameTakenException(secret.get());
         }
         return secret;
-    }
-
-    private boolean ownsCoordinators() {
-        return actions.cluster().clusterSpec().coordinators().shared() == null;
     }
 
     private Instant now() {

@@ -1,15 +1,17 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.label;
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.slotkeeper.k8s.api.MetadataSpec;
+import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.Comparator;
 import java.util.List;
@@ -23,16 +25,17 @@ import org.slf4j.LoggerFactory;
 /** Reads and changes the volume claims of one cluster. An instance serves one reconciliation, and lists them once. Methods block. */
 final class Claims {
     private static final Logger LOG = LoggerFactory.getLogger(Claims.class);
-    private static final int FORBIDDEN = 403;
     private static final String ADDED_LABELS = "slotkeeper.io/added-labels";
     private static final String ADDED_ANNOTATIONS = "slotkeeper.io/added-annotations";
 
     private final KubernetesClient client;
+    private final Applier applier;
     private final ResourceNames names;
     private List<PersistentVolumeClaim> all;
 
     Claims(KubernetesClient client, ResourceNames names) {
         this.client = client;
+        this.applier = new Applier(client);
         this.names = names;
     }
 
@@ -50,11 +53,10 @@ final class Claims {
     /** Returns the claims of a component's pods, sorted by name and without those that are being deleted. */
     List<PersistentVolumeClaim> of(String component) {
         return all().stream()
-                .filter(claim ->
-                        component.equals(claim.getMetadata().getLabels().get(ResourceNames.COMPONENT)))
-                .filter(claim -> claim.getMetadata().getName().matches(names.dataVolume() + "-.*-[0-9]{1,4}"))
-                .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
-                .sorted(Comparator.comparing(claim -> claim.getMetadata().getName()))
+                .filter(claim -> component.equals(label(claim, ResourceNames.COMPONENT)))
+                .filter(claim -> name(claim).matches(names.dataVolume() + "-.*-[0-9]{1,4}"))
+                .filter(claim -> !claim.isMarkedForDeletion())
+                .sorted(Comparator.comparing(claim -> name(claim)))
                 .toList();
     }
 
@@ -64,7 +66,7 @@ final class Claims {
      */
     boolean anyPendingDeletion() {
         return all().stream()
-                .anyMatch(claim -> claim.getMetadata().getDeletionTimestamp() != null
+                .anyMatch(claim -> claim.isMarkedForDeletion()
                         || !claim.getMetadata().getOwnerReferences().isEmpty());
     }
 
@@ -75,12 +77,8 @@ final class Claims {
             boolean pending = claim.getStatus() != null
                     && "Pending".equals(claim.getStatus().getPhase());
             if (!pending && size(claim).compareTo(new Quantity(size)) < 0) {
-                LOG.info(
-                        "Expanding the volume claim {}/{} to {}.",
-                        names.namespace(),
-                        claim.getMetadata().getName(),
-                        size);
-                patch(claim, Map.of("spec", Map.of("resources", Map.of("requests", Map.of("storage", size)))));
+                LOG.info("Expanding the volume claim {}/{} to {}.", names.namespace(), name(claim), size);
+                applier.merge(claim, Map.of("spec", Map.of("resources", Map.of("requests", Map.of("storage", size)))));
             }
         }
     }
@@ -93,8 +91,7 @@ final class Claims {
     void annotate(PersistentVolumeClaim claim, Map<String, String> annotations) {
         ObjectMeta metadata = claim.getMetadata();
         if (!metadata.getAnnotations().entrySet().containsAll(annotations.entrySet())) {
-            Applier.tryUnlessChanged(() ->
-                    patch(claim, Map.of("metadata", Map.of("uid", metadata.getUid(), "annotations", annotations))));
+            applier.mergeMetadata(claim, Map.of("uid", metadata.getUid(), "annotations", annotations));
         }
     }
 
@@ -119,7 +116,7 @@ final class Claims {
                 ObjectNode change = JsonNodeFactory.instance.objectNode().put("uid", metadata.getUid());
                 annotations.forEach(change.putObject("annotations")::put);
                 labels.forEach(change.putObject("labels")::put);
-                Applier.tryUnlessChanged(() -> patch(claim, Map.of("metadata", change)));
+                applier.mergeMetadata(claim, change);
             }
         }
     }
@@ -135,30 +132,43 @@ final class Claims {
         return changes;
     }
 
-    private void patch(PersistentVolumeClaim claim, Map<String, ?> fields) {
-        client.resource(claim)
-                .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        client.getKubernetesSerialization().asJson(fields));
-    }
-
     /** Deletes a claim if it exists. Kubernetes keeps the claim until its pod has stopped. */
     void delete(String name) {
         LOG.info("Deleting the volume claim {}/{} of a removed pod.", names.namespace(), name);
-        try {
-            client.persistentVolumeClaims()
-                    .inNamespace(names.namespace())
-                    .withName(name)
-                    .delete();
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != FORBIDDEN) {
-                throw e;
-            }
+        var claim =
+                client.persistentVolumeClaims().inNamespace(names.namespace()).withName(name);
+        if (Applier.unlessForbidden(claim::delete).isEmpty()) {
             LOG.warn(
                     "The Kubernetes operator is not permitted to delete the volume claim"
                             + " {}/{}. Delete the claim manually, and reapply the operator's ClusterRole.",
                     names.namespace(),
                     name);
         }
+    }
+
+    /**
+     * Deletes the claims of the pods that the operator has just removed from a StatefulSet. If the operator stops before this
+     * call, the claims remain. Scaling a StatefulSet down never deletes a claim, because users do that to stop a cluster.
+     *
+     * @param before the StatefulSet before the apply
+     */
+    void deleteOfRemovedPods(StatefulSet before, int remainingPods) {
+        for (int ordinal = remainingPods; ordinal < before.getSpec().getReplicas(); ordinal++) {
+            for (PersistentVolumeClaim template : before.getSpec().getVolumeClaimTemplates()) {
+                delete(name(template) + "-" + name(before) + "-" + ordinal);
+            }
+        }
+    }
+
+    /**
+     * Returns the size for the volume claim templates. The templates of a StatefulSet are immutable, so they keep their
+     * original size and the claims are expanded afterwards.
+     */
+    static String templateSize(RedisClusterSpec spec, List<StatefulSet> sets) {
+        return sets.stream()
+                .flatMap(set -> set.getSpec().getVolumeClaimTemplates().stream())
+                .map(claim -> size(claim).toString())
+                .findFirst()
+                .orElseGet(() -> spec.storage() == null ? "" : spec.storage().size());
     }
 }

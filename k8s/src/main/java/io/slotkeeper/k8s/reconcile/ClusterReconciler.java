@@ -20,26 +20,34 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisCoordinatorSet;
+import io.slotkeeper.k8s.api.RedisGroup;
 import io.slotkeeper.k8s.api.RedisResource;
-import io.slotkeeper.k8s.redis.PasswordProbe;
+import io.slotkeeper.k8s.coordinators.ApiAccess;
+import io.slotkeeper.k8s.coordinators.CoordinatorApi;
+import io.slotkeeper.k8s.coordinators.PodAddresses;
 import io.slotkeeper.k8s.render.Images;
+import io.slotkeeper.k8s.render.Ports;
 import io.slotkeeper.k8s.render.ResourceNames;
+import io.slotkeeper.k8s.route.PrimaryService;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * Reconciles a cluster whenever its spec or one of its resources changes. Also reconciles periodically, because the
- * coordinators do not notify the Kubernetes operator of changes.
+ * Reconciles a resource whenever its spec or one of its resources changes. Also reconciles periodically, because the
+ * coordinators do not notify the Kubernetes operator of changes. A group is reconciled as a cluster with one shard, and
+ * shared coordinators as a cluster without shards.
  *
- * <p>JOSDK never calls the reconciler concurrently for the same cluster.
+ * <p>JOSDK never calls the reconciler concurrently for the same resource. It needs a subclass for each kind.
  */
-@ControllerConfiguration(name = "redisclusters")
-public final class ClusterReconciler implements Reconciler<RedisCluster> {
+public abstract class ClusterReconciler<R extends RedisResource> implements Reconciler<R> {
     /**
      * The resource types to watch: everything with the operator's label, whether the operator created it directly or
      * through a controller.
@@ -57,11 +65,8 @@ public final class ClusterReconciler implements Reconciler<RedisCluster> {
 
     private static final String LABELS = "app.kubernetes.io/managed-by=" + ResourceNames.MANAGER;
 
-    private final Images images;
-    private final CoordinatorsFactory coordinators;
-    private final PasswordProbe passwordProbe;
-    private final Clock clock;
-    private final ResyncIntervals intervals;
+    private final Settings settings;
+    private final Map<Class<?>, InformerEventSource<?, R>> watches = new ConcurrentHashMap<>();
 
     /**
      * The intervals at which a cluster is reconciled when no event arrives.
@@ -75,57 +80,89 @@ public final class ClusterReconciler implements Reconciler<RedisCluster> {
                 new ResyncIntervals(Duration.ofSeconds(2), Duration.ofSeconds(15));
     }
 
-    /** Creates a reconciler with the dependencies that tests replace. */
-    public ClusterReconciler(
+    /** What the reconcilers of all kinds share. Tests replace the clients and the clock. */
+    public record Settings(
             Images images,
-            CoordinatorsFactory coordinators,
-            PasswordProbe passwordProbe,
+            BiFunction<List<Pod>, ApiAccess, Optional<CoordinatorApi>> coordinators,
+            RedisServers servers,
             Clock clock,
             ResyncIntervals intervals) {
-        this.images = images;
-        this.coordinators = coordinators;
-        this.passwordProbe = passwordProbe;
-        this.clock = clock;
-        this.intervals = intervals;
+        /** Returns the settings for real coordinators and servers. */
+        public static Settings of(Images images, ResyncIntervals intervals) {
+            return new Settings(
+                    images,
+                    (pods, access) -> PodAddresses.coordinators(pods, Ports.HTTP, access),
+                    new RedisServers(),
+                    Clock.systemUTC(),
+                    intervals);
+        }
+    }
+
+    @ControllerConfiguration(name = "redisclusters")
+    public static final class ForClusters extends ClusterReconciler<RedisCluster> {
+        public ForClusters(Settings settings) {
+            super(settings);
+        }
+    }
+
+    @ControllerConfiguration(name = "redisgroups")
+    public static final class ForGroups extends ClusterReconciler<RedisGroup> {
+        public ForGroups(Settings settings) {
+            super(settings);
+        }
+    }
+
+    @ControllerConfiguration(name = "rediscoordinatorsets")
+    public static final class ForCoordinatorSets extends ClusterReconciler<RedisCoordinatorSet> {
+        public ForCoordinatorSets(Settings settings) {
+            super(settings);
+        }
+    }
+
+    private ClusterReconciler(Settings settings) {
+        this.settings = settings;
     }
 
     @Override
-    public UpdateControl<RedisCluster> reconcile(RedisCluster cluster, Context<RedisCluster> context) {
-        return reconcileThen(cluster, context, finished -> false);
-    }
-
-    /**
-     * Reconciles a resource of either kind.
-     *
-     * @param lastStep runs after the reconciliation, and returns whether it has to run again soon
-     */
-    <R extends RedisResource> UpdateControl<R> reconcileThen(
-            R cluster, Context<R> context, Predicate<Reconciliation> lastStep) {
-        Applier applier = new Applier(context.getClient());
+    public UpdateControl<R> reconcile(R cluster, Context<R> context) {
+        LiveResources live = context::getSecondaryResourcesAsStream;
+        // Read before the coordinators are asked, so that their answer cannot overwrite a newer one.
+        Optional<PrimaryService> service = live.all(Service.class)
+                .flatMap(each -> PrimaryService.of(each).stream())
+                .findFirst();
         // JOSDK's cached copy may lack the status that the last reconciliation wrote, including the steps of a rolling
         // update.
-        Optional<R> current = applier.current(cluster);
-        if (current.isEmpty()) {
+        R current = context.getClient().resource(cluster).get();
+        if (current == null || current.isMarkedForDeletion()) {
             return UpdateControl.noUpdate();
         }
-        Reconciliation reconciliation = new Reconciliation(
-                current.get(), new CachedResources(context), applier, passwordProbe, clock.instant());
-        boolean inProgress = reconciliation.run(images, coordinators);
-        boolean busy = lastStep.test(reconciliation) || inProgress;
+        Reconciliation reconciliation = new Reconciliation(current, live, context.getClient(), settings);
+        boolean busy = reconciliation.run();
+        if (cluster instanceof RedisGroup && service.isPresent()) {
+            busy |= new GroupServices(reconciliation, context.getClient(), settings.servers()).update(service.get());
+        }
         // The reconciliation has already written the status by server-side apply.
+        ResyncIntervals intervals = settings.intervals();
         return UpdateControl.<R>noUpdate().rescheduleAfter(busy ? intervals.busy() : intervals.idle());
     }
 
     @Override
-    public List<EventSource<?, RedisCluster>> prepareEventSources(EventSourceContext<RedisCluster> context) {
-        return WATCHED.stream()
-                .<EventSource<?, RedisCluster>>map(type -> watch(type, ResourceNames.CLUSTER, context))
-                .toList();
+    public List<EventSource<?, R>> prepareEventSources(EventSourceContext<R> context) {
+        WATCHED.forEach(type -> watches.put(type, watch(type, context)));
+        return List.copyOf(watches.values());
     }
 
-    /** Returns a watch of the resources whose label {@code ownerLabel} names their cluster or group. */
-    static <T extends HasMetadata, R extends RedisResource> InformerEventSource<T, R> watch(
-            Class<T> type, String ownerLabel, EventSourceContext<R> context) {
+    /** Returns the watched resources of all owners; none if the kind is not registered. JOSDK must have started. */
+    public <T> Stream<T> cached(Class<T> type) {
+        return Stream.ofNullable(watches.get(type))
+                .flatMap(watch -> watch.list())
+                .map(type::cast);
+    }
+
+    /** Returns a watch of the resources whose label names their owner. */
+    private <T extends HasMetadata> InformerEventSource<T, R> watch(Class<T> type, EventSourceContext<R> context) {
+        String ownerLabel =
+                ResourceNames.Kind.of(context.getPrimaryResourceClass()).ownerLabel();
         return new InformerEventSource<>(
                 InformerEventSourceConfiguration.from(type, context.getPrimaryResourceClass())
                         .withName(type.getSimpleName())
@@ -140,18 +177,5 @@ public final class ClusterReconciler implements Reconciler<RedisCluster> {
         return owner == null
                 ? Set.of()
                 : Set.of(new ResourceID(owner, resource.getMetadata().getNamespace()));
-    }
-
-    /** The resources in the watch caches. */
-    private record CachedResources(Context<?> context) implements LiveResources {
-        @Override
-        public <T extends HasMetadata> Stream<T> all(Class<T> type) {
-            return context.getSecondaryResourcesAsStream(type);
-        }
-
-        @Override
-        public Set<Class<? extends HasMetadata>> types() {
-            return WATCHED;
-        }
     }
 }

@@ -1,7 +1,13 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.annotation;
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+import static io.slotkeeper.k8s.reconcile.LivePods.ordinal;
+import static io.slotkeeper.k8s.reconcile.LivePods.templateAnnotation;
+
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.roll.RollPlan.Blocked;
@@ -34,7 +40,7 @@ import java.util.stream.IntStream;
  */
 record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
     private boolean isRunning(Pod pod) {
-        return formed ? !PodDiagnosis.cannotStart(pod) : LivePods.isReady(pod);
+        return formed ? !PodDiagnosis.cannotStart(pod) : Readiness.isPodReady(pod);
     }
 
     /** Returns the template hash of each running pod, keyed by ordinal. */
@@ -64,11 +70,7 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
             return Optional.of(spec.shards() + "x" + spec.podsPerShard() + "/" + count);
         }
         return sets.stream()
-                .map(set -> set.getSpec()
-                        .getTemplate()
-                        .getMetadata()
-                        .getAnnotations()
-                        .get(ResourceNames.FIRST_SIZE))
+                .map(set -> templateAnnotation(set, ResourceNames.FIRST_SIZE))
                 .filter(Objects::nonNull)
                 .findFirst();
     }
@@ -76,8 +78,7 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
     /** Returns the ordinals of the pods that are missing, terminating or not ready. */
     private List<Integer> unavailable() {
         return IntStream.range(0, count)
-                .filter(ordinal -> pods.stream()
-                        .noneMatch(pod -> ordinal(pod) == ordinal && LivePods.isReady(pod) && !isTerminating(pod)))
+                .filter(ordinal -> pods.stream().noneMatch(pod -> ordinal(pod) == ordinal && LivePods.isAvailable(pod)))
                 .boxed()
                 .toList();
     }
@@ -94,10 +95,9 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
     List<ReplacePod> podsToDelete(StatefulSet set) {
         return pods.stream()
                 .filter(pod -> isOutdated(pod, set) || hasOtherInitialSize(pod, set))
-                .filter(pod -> !isTerminating(pod) && ordinal(pod) >= partition(set))
+                .filter(pod -> !pod.isMarkedForDeletion() && ordinal(pod) >= partition(set))
                 .filter(pod -> !isRunning(pod) || isSoleBlocker(pod))
-                .map(pod -> new ReplacePod(
-                        pod.getMetadata().getName(), pod.getMetadata().getUid()))
+                .map(pod -> new ReplacePod(name(pod), pod.getMetadata().getUid()))
                 .toList();
     }
 
@@ -113,7 +113,7 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
                 .findFirst()
                 .map(unavailable -> new Blocked(
                         Reason.CoordinatorAway,
-                        set.getMetadata().getName() + "-" + unavailable
+                        name(set) + "-" + unavailable
                                 + " is not ready, and no other coordinator is restarted"
                                 + " until it is ready: check it with kubectl describe pod"));
     }
@@ -125,33 +125,19 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
                 .map(
                         pod -> new Blocked(
                                 Reason.OutsideMaintenanceWindow,
-                                pod.getMetadata().getName()
+                                name(pod)
                                         + " is outdated, but running coordinators are restarted only during spec.maintenanceWindows"));
     }
 
     private static boolean isOutdated(Pod pod, StatefulSet set) {
-        return !templateHash(pod)
-                .equals(set.getSpec()
-                        .getTemplate()
-                        .getMetadata()
-                        .getAnnotations()
-                        .get(ResourceNames.RENDERED));
+        return !templateHash(pod).equals(templateAnnotation(set, ResourceNames.RENDERED));
     }
 
     /** A coordinator that waits for the members of a group of another size would wait forever. */
     private boolean hasOtherInitialSize(Pod pod, StatefulSet set) {
         return !formed
                 && !Objects.equals(
-                        pod.getMetadata().getAnnotations().get(ResourceNames.FIRST_SIZE),
-                        set.getSpec()
-                                .getTemplate()
-                                .getMetadata()
-                                .getAnnotations()
-                                .get(ResourceNames.FIRST_SIZE));
-    }
-
-    private static boolean isTerminating(Pod pod) {
-        return pod.getMetadata().getDeletionTimestamp() != null;
+                        annotation(pod, ResourceNames.FIRST_SIZE), templateAnnotation(set, ResourceNames.FIRST_SIZE));
     }
 
     private static int partition(StatefulSet set) {
@@ -161,10 +147,6 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
     }
 
     private static String templateHash(Pod pod) {
-        return Objects.requireNonNullElse(pod.getMetadata().getAnnotations().get(ResourceNames.RENDERED), "");
-    }
-
-    private static int ordinal(Pod pod) {
-        return LivePods.ordinal(pod.getMetadata().getName());
+        return Objects.requireNonNullElse(annotation(pod, ResourceNames.RENDERED), "");
     }
 }

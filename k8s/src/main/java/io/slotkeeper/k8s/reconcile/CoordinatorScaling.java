@@ -39,7 +39,7 @@ final class CoordinatorScaling {
         this.actions = actions;
         this.kept = kept;
         this.pods = pods;
-        this.count = actions.cluster().clusterSpec().coordinators().count();
+        this.count = actions.spec().coordinators().count();
     }
 
     /** Asks the coordinators for the members of their group. */
@@ -76,7 +76,7 @@ final class CoordinatorScaling {
         Map<String, String> annotations = new TreeMap<>(appliedState);
         annotations.put(KeptVolumes.VOTER, "true");
         kept.coordinators().stream()
-                .filter(claim -> leader.isPresent() && ordinals(true).contains(KeptVolumes.ordinal(claim)))
+                .filter(claim -> leader.isPresent() && ordinals(true).contains(LivePods.ordinal(claim)))
                 .forEach(claim -> actions.claims().annotate(claim, annotations));
     }
 
@@ -94,8 +94,8 @@ final class CoordinatorScaling {
                 .boxed()
                 .collect(Collectors.toSet());
         Set<Integer> ready = pods.stream()
-                .filter(pod -> LivePods.isReady(pod) && pod.getMetadata().getDeletionTimestamp() == null)
-                .map(pod -> LivePods.ordinal(pod.getMetadata().getName()))
+                .filter(pod -> LivePods.isAvailable(pod))
+                .map(pod -> LivePods.ordinal(pod))
                 .collect(Collectors.toSet());
         return new GroupPlanner(count, ordinals(true), ordinals(false), kept.formerVoters(), ready, exited)
                 .plan()
@@ -130,9 +130,7 @@ final class CoordinatorScaling {
     }
 
     private Optional<Pod> pod(int ordinal) {
-        return pods.stream()
-                .filter(pod -> LivePods.ordinal(pod.getMetadata().getName()) == ordinal)
-                .findFirst();
+        return pods.stream().filter(pod -> LivePods.ordinal(pod) == ordinal).findFirst();
     }
 
     private static boolean hasExited(Pod pod) {

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.StreamSupport;
 
 /**
  * Detects whether a live resource has drifted from what the Kubernetes operator applied. These do not count as drift:
@@ -34,9 +33,8 @@ final class Drift {
                             .allMatch(field -> hasField(live.path(field.getKey()), field.getKey(), field.getValue()));
         }
         if (desired.isArray() && !desired.isEmpty() && desired.get(0).has("name")) {
-            return StreamSupport.stream(desired.spliterator(), false)
-                    .allMatch(item -> StreamSupport.stream(live.spliterator(), false)
-                            .anyMatch(liveItem -> contains(liveItem, item)));
+            return desired.valueStream()
+                    .allMatch(item -> live.valueStream().anyMatch(liveItem -> contains(liveItem, item)));
         }
         if (desired.isArray()) {
             return live.size() == desired.size()

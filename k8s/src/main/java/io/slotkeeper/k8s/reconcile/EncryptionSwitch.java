@@ -1,5 +1,7 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
@@ -22,14 +24,14 @@ import java.util.stream.Stream;
  * @param sets the live StatefulSets
  */
 record EncryptionSwitch(
-        ClusterActions actions, List<StatefulSet> sets, ClusterPods pods, Optional<CoordinatorsView> view) {
+        ClusterActions actions, List<StatefulSet> sets, List<Pod> pods, Optional<CoordinatorsView> view) {
     /**
      * Returns the state to render.
      *
      * @param windowOpen whether a maintenance window is open
      */
     Encryption desired(boolean windowOpen) {
-        RedisClusterSpec spec = actions.cluster().clusterSpec();
+        RedisClusterSpec spec = actions.spec();
         if (!actions.names().hasNodes() || spec.coordinators().shared() != null) {
             return Encryption.ON;
         }
@@ -54,10 +56,7 @@ record EncryptionSwitch(
                         == sets.stream()
                                 .mapToInt(set -> set.getSpec().getReplicas())
                                 .sum()
-                && members().stream()
-                        .allMatch(pod -> stateOf(pod) != Encryption.OFF
-                                && LivePods.isReady(pod)
-                                && pod.getMetadata().getDeletionTimestamp() == null);
+                && members().stream().allMatch(pod -> stateOf(pod) != Encryption.OFF && LivePods.isAvailable(pod));
     }
 
     /** Restarts the next processes that differ from the desired state. Returns whether none differs. */
@@ -74,7 +73,8 @@ record EncryptionSwitch(
             }
             return true;
         }
-        boolean coordinatorsPending = pending.stream().anyMatch(pods.of(ResourceNames.COORDINATOR)::contains);
+        boolean coordinatorsPending =
+                pending.stream().anyMatch(LivePods.ofComponent(pods, ResourceNames.COORDINATOR)::contains);
         List<String> primaries = view.filter(snapshot -> coordinatorsPending).stream()
                 .flatMap(snapshot -> snapshot.nodes().stream())
                 .filter(node -> node.primary() && node.up())
@@ -82,7 +82,7 @@ record EncryptionSwitch(
                 .toList();
         boolean last = primaries.isEmpty();
         pending.stream()
-                .filter(pod -> last || primaries.contains(pod.getMetadata().getName()))
+                .filter(pod -> last || primaries.contains(name(pod)))
                 .forEach(pod -> actions.applier()
                         .annotate(pod, Encryption.PLAINTEXT, Boolean.toString(desired != Encryption.ON)));
         actions.report()
@@ -93,7 +93,9 @@ record EncryptionSwitch(
     }
 
     private List<Pod> members() {
-        return Stream.concat(pods.of(ResourceNames.REDIS).stream(), pods.of(ResourceNames.COORDINATOR).stream())
+        return Stream.concat(
+                        LivePods.ofComponent(pods, ResourceNames.REDIS).stream(),
+                        LivePods.ofComponent(pods, ResourceNames.COORDINATOR).stream())
                 .toList();
     }
 

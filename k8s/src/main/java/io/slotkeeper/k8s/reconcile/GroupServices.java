@@ -1,10 +1,11 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Node;
-import io.slotkeeper.k8s.redis.ClientDisconnector;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.route.PrimaryRouter;
 import io.slotkeeper.k8s.route.PrimaryService;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Methods block.
  */
-record GroupServices(Reconciliation finished, KubernetesClient client, ClientDisconnector disconnector) {
+record GroupServices(Reconciliation finished, KubernetesClient client, RedisServers servers) {
     private static final Logger LOG = LoggerFactory.getLogger(GroupServices.class);
 
     /** The time that kube-proxy may take to apply a changed Service on every Kubernetes node. */
@@ -58,7 +59,7 @@ record GroupServices(Reconciliation finished, KubernetesClient client, ClientDis
             service.select(client, primary.get(), view.version(), now);
             return true;
         }
-        List<Pod> pods = finished.pods().of(ResourceNames.REDIS);
+        List<Pod> pods = LivePods.ofComponent(finished.pods(), ResourceNames.REDIS);
         List<String> former = service.formerPrimaries();
         if (!former.isEmpty()) {
             pods.stream()
@@ -82,7 +83,7 @@ record GroupServices(Reconciliation finished, KubernetesClient client, ClientDis
             return;
         }
         try {
-            disconnector.disconnectClients(
+            servers.disconnectClients(
                     address.get(), secrets.get().passwords(), secrets.get().caCertificates());
         } catch (IOException e) {
             LOG.info(
@@ -106,9 +107,5 @@ record GroupServices(Reconciliation finished, KubernetesClient client, ClientDis
         if (!role.equals(pod.getMetadata().getLabels().get(ResourceNames.ROLE))) {
             finished.actions().applier().label(pod, ResourceNames.ROLE, role);
         }
-    }
-
-    private static String name(Pod pod) {
-        return pod.getMetadata().getName();
     }
 }

@@ -1,5 +1,7 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.label;
+
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
@@ -48,8 +50,7 @@ record JobDiagnosis(Job job, List<Pod> candidates) {
     }
 
     private Stream<Pod> pods() {
-        return candidates.stream()
-                .filter(pod -> name().equals(pod.getMetadata().getLabels().get(JOB_NAME_LABEL)));
+        return candidates.stream().filter(pod -> name().equals(label(pod, JOB_NAME_LABEL)));
     }
 
     private Optional<JobCondition> condition(String type) {

@@ -1,5 +1,8 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+import static io.slotkeeper.k8s.reconcile.LivePods.ordinal;
+
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.slotkeeper.k8s.api.CoordinatorsSpec;
@@ -65,7 +68,7 @@ record KeptVolumes(RedisResource cluster, List<PersistentVolumeClaim> coordinato
     Set<Integer> formerVoters() {
         return coordinators.stream()
                 .filter(KeptVolumes::isOfVoter)
-                .map(KeptVolumes::ordinal)
+                .map(LivePods::ordinal)
                 .collect(Collectors.toSet());
     }
 
@@ -144,7 +147,7 @@ record KeptVolumes(RedisResource cluster, List<PersistentVolumeClaim> coordinato
                                 && !storageClass.equals(claim.getSpec().getStorageClassName())))
                 .findFirst()
                 .map(
-                        claim -> "the kept volume " + claim.getMetadata().getName() + " has " + Claims.size(claim)
+                        claim -> "the kept volume " + name(claim) + " has " + Claims.size(claim)
                                 + " of class " + claim.getSpec().getStorageClassName()
                                 + ", and can neither shrink nor change its"
                                 + " class: match the spec to it, or replace the volumes one at a time as docs/kubernetes/scaling.md describes");
@@ -169,9 +172,5 @@ record KeptVolumes(RedisResource cluster, List<PersistentVolumeClaim> coordinato
     private boolean isOlderThanResource(PersistentVolumeClaim claim) {
         return Instant.parse(claim.getMetadata().getCreationTimestamp())
                 .isBefore(Instant.parse(cluster.getMetadata().getCreationTimestamp()));
-    }
-
-    static int ordinal(PersistentVolumeClaim claim) {
-        return LivePods.ordinal(claim.getMetadata().getName());
     }
 }

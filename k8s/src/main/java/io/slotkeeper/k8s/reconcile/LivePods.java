@@ -4,11 +4,12 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.roll.RollPlan;
 import io.slotkeeper.k8s.roll.ShardPods;
-import io.slotkeeper.k8s.scale.RedisStatefulSet;
+import io.slotkeeper.k8s.scale.ScalePlanner.RedisStatefulSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +46,10 @@ final class LivePods {
                 .map(StatefulSet.class::cast)
                 .filter(StatefulSetSizes::isRedis)
                 .map(set -> new ShardPods(
-                        set.getMetadata().getName(),
+                        name(set),
                         set.getSpec().getReplicas(),
                         digest(set.getSpec().getTemplate().getMetadata()) + restartedAt(set, existing),
-                        podsOf(set, pods, formed)))
+                        selected(set, pods).map(pod -> pod(pod, set, formed)).toList()))
                 .toList();
     }
 
@@ -57,19 +58,16 @@ final class LivePods {
         return redisSets.stream()
                 .map(set -> new RedisStatefulSet(
                         StatefulSetSizes.number(set),
-                        set.getSpec().getReplicas(),
-                        podsOf(set, pods, true).stream()
-                                .map(pod -> new RedisStatefulSet.Pod(
-                                        pod.name(), ordinal(pod.name()), pod.ready() && !pod.terminating()))
-                                .sorted(Comparator.comparingInt(RedisStatefulSet.Pod::ordinal))
+                        selected(set, pods)
+                                .sorted(Comparator.comparingInt(LivePods::ordinal))
+                                .map(pod -> new RedisStatefulSet.Pod(name(pod), ordinal(pod), isAvailable(pod)))
                                 .toList()))
                 .toList();
     }
 
     private static String restartedAt(StatefulSet desired, List<StatefulSet> existing) {
         return existing.stream()
-                .filter(set ->
-                        set.getMetadata().getName().equals(desired.getMetadata().getName()))
+                .filter(set -> name(set).equals(name(desired)))
                 .map(set -> restartedAt(set.getSpec().getTemplate().getMetadata()))
                 .findFirst()
                 .orElse("");
@@ -83,27 +81,21 @@ final class LivePods {
         return Objects.requireNonNullElse(metadata.getAnnotations().get(ResourceNames.RENDERED), "");
     }
 
-    static int ordinal(String pod) {
-        return Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1));
-    }
-
-    private static List<ShardPods.Pod> podsOf(StatefulSet set, List<Pod> pods, boolean formed) {
-        Map<String, String> selector = set.getSpec().getSelector().getMatchLabels();
-        return pods.stream()
-                .filter(pod -> pod.getMetadata().getLabels().entrySet().containsAll(selector.entrySet()))
-                .map(pod -> pod(pod, set, formed))
-                .toList();
+    /** Returns the ordinal of a pod, or of its volume claim. */
+    static int ordinal(HasMetadata resource) {
+        String name = name(resource);
+        return Integer.parseInt(name.substring(name.lastIndexOf('-') + 1));
     }
 
     private static ShardPods.Pod pod(Pod pod, StatefulSet set, boolean formed) {
-        boolean stuck = PodDiagnosis.cannotStart(pod) || (!formed && !isReady(pod));
+        boolean stuck = PodDiagnosis.cannotStart(pod) || (!formed && !Readiness.isPodReady(pod));
         return new ShardPods.Pod(
-                pod.getMetadata().getName(),
+                name(pod),
                 pod.getMetadata().getUid(),
                 stuck && lacksConfigChange(pod, set) ? "" : digest(pod.getMetadata()) + restartedAt(pod.getMetadata()),
-                isReady(pod),
+                Readiness.isPodReady(pod),
                 stuck,
-                pod.getMetadata().getDeletionTimestamp() != null);
+                pod.isMarkedForDeletion());
     }
 
     /**
@@ -111,10 +103,8 @@ final class LivePods {
      * the pod outdated only if it is stuck. Other pods get the change as a managed setting once the cluster is formed.
      */
     private static boolean lacksConfigChange(Pod pod, StatefulSet set) {
-        String desired =
-                set.getSpec().getTemplate().getMetadata().getAnnotations().get(ResourceNames.CORRECTED);
-        return desired != null
-                && !desired.equals(pod.getMetadata().getAnnotations().get(ResourceNames.CORRECTED));
+        String desired = templateAnnotation(set, ResourceNames.CORRECTED);
+        return desired != null && !desired.equals(annotation(pod, ResourceNames.CORRECTED));
     }
 
     /** Returns the ready pods in the shards that these actions affect, except for the pods that the actions replace. */
@@ -123,7 +113,7 @@ final class LivePods {
                 .flatMap(action -> view.stream().flatMap(snapshot -> otherPodsInShards(action, snapshot)))
                 .collect(Collectors.toSet());
         return pods.stream()
-                .filter(pod -> names.contains(pod.getMetadata().getName()) && isReady(pod))
+                .filter(pod -> names.contains(name(pod)) && Readiness.isPodReady(pod))
                 .toList();
     }
 
@@ -138,10 +128,45 @@ final class LivePods {
                 .filter(agent -> !agent.equals(replaced));
     }
 
-    static boolean isReady(Pod pod) {
-        return pod.getStatus() != null
-                && pod.getStatus().getConditions().stream()
-                        .anyMatch(condition -> condition.getType().equals("Ready")
-                                && condition.getStatus().equals("True"));
+    /** Returns whether a pod is ready and not terminating. */
+    static boolean isAvailable(Pod pod) {
+        return Readiness.isPodReady(pod) && !pod.isMarkedForDeletion();
+    }
+
+    /** Returns the pods that a StatefulSet selects. */
+    static Stream<Pod> selected(StatefulSet set, List<Pod> pods) {
+        Map<String, String> selector = set.getSpec().getSelector().getMatchLabels();
+        return pods.stream()
+                .filter(pod -> pod.getMetadata().getLabels().entrySet().containsAll(selector.entrySet()));
+    }
+
+    /** Returns the pods of one component, such as {@link ResourceNames#REDIS}. */
+    static List<Pod> ofComponent(List<Pod> pods, String component) {
+        return pods.stream()
+                .filter(pod -> component.equals(label(pod, ResourceNames.COMPONENT)))
+                .toList();
+    }
+
+    static String name(HasMetadata resource) {
+        return resource.getMetadata().getName();
+    }
+
+    /** Returns the value of a label, or null. */
+    static String label(HasMetadata resource, String key) {
+        return resource.getMetadata().getLabels().get(key);
+    }
+
+    /** Returns the value of an annotation, or null. */
+    static String annotation(HasMetadata resource, String key) {
+        return resource.getMetadata().getAnnotations().get(key);
+    }
+
+    /** Returns the value of an annotation in the pod template, or null. */
+    static String templateAnnotation(StatefulSet set, String key) {
+        return set.getSpec().getTemplate().getMetadata().getAnnotations().get(key);
+    }
+
+    static String address(String host, int port) {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 }

@@ -1,6 +1,7 @@
 package io.slotkeeper.k8s.reconcile;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -11,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -49,10 +51,7 @@ record MemoryLimits(RedisSpec spec, List<StatefulSet> sets, List<Pod> pods) {
      */
     boolean endangersNewPods(String directive) {
         return directive.equals(MAXMEMORY)
-                && pods.stream()
-                        .flatMap(pod -> pod.getSpec().getContainers().stream())
-                        .filter(container -> container.getName().equals("redis"))
-                        .anyMatch(container -> limit(container.getResources()) > limit(spec.resources()));
+                && limits(pods.stream().map(Pod::getSpec)).anyMatch(limit -> limit > limit(spec.resources()));
     }
 
     /**
@@ -66,10 +65,7 @@ record MemoryLimits(RedisSpec spec, List<StatefulSet> sets, List<Pod> pods) {
                 .map(template -> LivePods.digest(template.getMetadata()))
                 .toList();
         Stream<Pod> outdated = pods.stream().filter(pod -> !current.contains(LivePods.digest(pod.getMetadata())));
-        return Stream.concat(templates.stream().map(PodTemplateSpec::getSpec), outdated.map(Pod::getSpec))
-                .flatMap(pod -> pod.getContainers().stream())
-                .filter(container -> container.getName().equals("redis"))
-                .mapToDouble(container -> limit(container.getResources()))
+        return limits(Stream.concat(templates.stream().map(PodTemplateSpec::getSpec), outdated.map(Pod::getSpec)))
                 .filter(limit -> limit < limit(spec.resources()))
                 .min()
                 .orElse(NO_LIMIT);
@@ -77,11 +73,13 @@ record MemoryLimits(RedisSpec spec, List<StatefulSet> sets, List<Pod> pods) {
 
     /** Returns the lowest memory limit of the Redis containers, now or after the update. Infinite if there is none. */
     double lowestLimit() {
-        return pods.stream()
-                .flatMap(pod -> pod.getSpec().getContainers().stream())
+        return limits(pods.stream().map(Pod::getSpec)).reduce(limit(spec.resources()), Math::min);
+    }
+
+    private static DoubleStream limits(Stream<PodSpec> pods) {
+        return pods.flatMap(pod -> pod.getContainers().stream())
                 .filter(container -> container.getName().equals("redis"))
-                .mapToDouble(container -> limit(container.getResources()))
-                .reduce(limit(spec.resources()), Math::min);
+                .mapToDouble(container -> limit(container.getResources()));
     }
 
     private static double limit(ResourceRequirements resources) {

@@ -3,9 +3,9 @@ package io.slotkeeper.k8s.reconcile;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.slotkeeper.k8s.render.Digest;
+import io.slotkeeper.k8s.render.SecretResources;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -56,13 +56,12 @@ final class PasswordSecret {
 
     /** Returns whether new pods accept this password. */
     boolean accepts(String other) {
-        // The start script strips trailing newlines from this value.
-        String also = value("also-accepted").replaceAll("\n+$", "");
-        return !other.isEmpty() && (other.equals(password()) || other.equals(also));
+        return passwords().contains(other);
     }
 
     /** Returns the passwords that new pods accept. */
     List<String> passwords() {
+        // The start script strips trailing newlines from the second value.
         return Stream.of(password(), value("also-accepted").replaceAll("\n+$", ""))
                 .filter(password -> !password.isEmpty())
                 .distinct()
@@ -95,7 +94,6 @@ final class PasswordSecret {
     }
 
     private String value(String key) {
-        String encoded = secret.getData().get(key);
-        return encoded == null ? "" : new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+        return SecretResources.text(secret, key).orElse("");
     }
 }

@@ -1,5 +1,8 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.label;
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -9,7 +12,6 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -47,12 +49,10 @@ final class PodDiagnosis {
         if (ready >= desired) {
             return Optional.empty();
         }
-        Map<String, String> selector = set.getSpec().getSelector().getMatchLabels();
-        List<Pod> podsOfSet = pods.stream()
-                .filter(pod -> pod.getMetadata().getLabels().entrySet().containsAll(selector.entrySet()))
+        List<Pod> podsOfSet = LivePods.selected(set, pods)
                 .filter(pod -> pod.getStatus() != null)
                 .toList();
-        String name = set.getMetadata().getName();
+        String name = name(set);
         return podsOfSet.stream()
                 .flatMap(PodDiagnosis::unschedulable)
                 .findFirst()
@@ -88,7 +88,7 @@ final class PodDiagnosis {
 
     /** Returns the status of the container that has the name of the pod's component. The others are sidecars. */
     static Optional<ContainerStatus> mainContainer(Pod pod) {
-        String component = pod.getMetadata().getLabels().get(ResourceNames.COMPONENT);
+        String component = label(pod, ResourceNames.COMPONENT);
         return Stream.ofNullable(pod.getStatus())
                 .flatMap(status -> status.getContainerStatuses().stream())
                 .filter(container -> container.getName().equals(component))
@@ -100,7 +100,7 @@ final class PodDiagnosis {
                 .filter(condition -> condition.getType().equals("PodScheduled")
                         && condition.getStatus().equals("False"))
                 .map(PodCondition::getMessage)
-                .map(message -> "pod " + pod.getMetadata().getName() + " cannot be scheduled: " + message);
+                .map(message -> "pod " + name(pod) + " cannot be scheduled: " + message);
     }
 
     private static Stream<String> stuck(Pod pod) {
@@ -109,8 +109,8 @@ final class PodDiagnosis {
                 .filter(container -> container.getState() != null
                         && container.getState().getWaiting() != null
                         && !STARTING.contains(container.getState().getWaiting().getReason()))
-                .map(container -> "container " + container.getName() + " of pod "
-                        + pod.getMetadata().getName() + " is waiting: " + waiting(container));
+                .map(container -> "container " + container.getName() + " of pod " + name(pod) + " is waiting: "
+                        + waiting(container));
     }
 
     /** Describes a waiting container. After a crash, its last log line tells more than the kubelet's message. */

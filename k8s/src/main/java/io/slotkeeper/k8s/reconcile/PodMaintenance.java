@@ -1,9 +1,13 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.label;
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.slotkeeper.k8s.api.NetworkSpec;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import io.slotkeeper.k8s.coordinators.CoordinatorsException;
@@ -27,9 +31,8 @@ final class PodMaintenance {
 
     PodMaintenance(Applier applier, List<Pod> pods) {
         this.applier = applier;
-        this.activePods = pods.stream()
-                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
-                .toList();
+        this.activePods =
+                pods.stream().filter(pod -> !pod.isMarkedForDeletion()).toList();
     }
 
     /**
@@ -45,9 +48,7 @@ final class PodMaintenance {
     void annotateOutsideAddresses(List<Service> services) {
         for (Pod pod : activePods) {
             services.stream()
-                    .filter(service -> service.getMetadata()
-                            .getName()
-                            .equals(ResourceNames.outside(pod.getMetadata().getName())))
+                    .filter(service -> name(service).equals(ResourceNames.outside(name(pod))))
                     .flatMap(service -> outsideAddress(service, pod))
                     .findFirst()
                     .ifPresent(address -> applier.annotate(pod, ResourceNames.OUTSIDE, address));
@@ -59,18 +60,14 @@ final class PodMaintenance {
         if (service.getSpec().getType().equals(NetworkSpec.ServiceType.NodePort.name())) {
             return Stream.ofNullable(pod.getStatus())
                     .flatMap(status -> Stream.ofNullable(status.getHostIP()))
-                    .map(host -> address(host, port.getNodePort()));
+                    .map(host -> LivePods.address(host, port.getNodePort()));
         }
         return Stream.ofNullable(service.getStatus())
                 .flatMap(status -> Stream.ofNullable(status.getLoadBalancer()))
                 .flatMap(balancer -> balancer.getIngress().stream())
                 .flatMap(ingress ->
                         Stream.of(ingress.getHostname(), ingress.getIp()).filter(Objects::nonNull))
-                .map(host -> address(host, port.getPort()));
-    }
-
-    private static String address(String host, int port) {
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+                .map(host -> LivePods.address(host, port.getPort()));
     }
 
     /**
@@ -82,7 +79,7 @@ final class PodMaintenance {
      */
     void undoDrainsOfRestartedAgents(CoordinatorApi coordinators, CoordinatorsView view) {
         for (Pod pod : activePods) {
-            String name = pod.getMetadata().getName();
+            String name = name(pod);
             if (!hasNewRestart(pod) || !hasZone(pod) || view.node(name).isEmpty()) {
                 continue;
             }
@@ -111,10 +108,8 @@ final class PodMaintenance {
      */
     void labelJoined(CoordinatorsView view) {
         activePods.stream()
-                .filter(pod -> "true".equals(pod.getMetadata().getLabels().get(ResourceNames.JOINING)))
-                .filter(pod -> hasZone(pod)
-                        && LivePods.isReady(pod)
-                        && view.hasJoined(pod.getMetadata().getName()))
+                .filter(pod -> "true".equals(label(pod, ResourceNames.JOINING)))
+                .filter(pod -> hasZone(pod) && Readiness.isPodReady(pod) && view.hasJoined(name(pod)))
                 .forEach(pod -> applier.label(pod, ResourceNames.JOINING, "false"));
     }
 

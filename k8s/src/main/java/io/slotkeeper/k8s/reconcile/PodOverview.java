@@ -1,15 +1,18 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.label;
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -48,21 +51,19 @@ record PodOverview(
     Optional<String> stuckPod() {
         return sets.stream()
                 .flatMap(this::podsOf)
-                .filter(pod -> !isNew(pod) && pod.getMetadata().getDeletionTimestamp() == null)
+                .filter(pod -> !isNew(pod) && !pod.isMarkedForDeletion())
                 .flatMap(pod -> PodDiagnosis.of(pod).stream())
                 .findFirst();
     }
 
     /** Returns whether a pod is being replaced in the ordinary way: it is terminating, about to be created, or starting. */
     boolean isRestarting(String name) {
-        Optional<Pod> pod = pods.stream()
-                .filter(each -> each.getMetadata().getName().equals(name))
-                .findFirst();
+        Optional<Pod> pod =
+                pods.stream().filter(each -> name(each).equals(name)).findFirst();
         return pod.map(this::isRestarting)
                 .orElseGet(() -> sets.stream()
                         .filter(set -> IntStream.range(0, set.getSpec().getReplicas())
-                                .anyMatch(
-                                        ordinal -> name.equals(set.getMetadata().getName() + "-" + ordinal)))
+                                .anyMatch(ordinal -> name.equals(name(set) + "-" + ordinal)))
                         .anyMatch(set -> podCreationFailure.apply(set).isEmpty()));
     }
 
@@ -72,9 +73,9 @@ record PodOverview(
         if (deadline != null) {
             return now.isBefore(Instant.parse(deadline));
         }
-        boolean joining = "true".equals(pod.getMetadata().getLabels().get(ResourceNames.JOINING));
+        boolean joining = "true".equals(label(pod, ResourceNames.JOINING));
         return isNew(pod)
-                && (joining || !LivePods.isReady(pod))
+                && (joining || !Readiness.isPodReady(pod))
                 && PodDiagnosis.of(pod).isEmpty();
     }
 
@@ -100,8 +101,7 @@ record PodOverview(
                 coordinatorSet().map(StatefulSet::getStatus).map(StatefulSetStatus::getUpdateRevision);
         return (int) podsOf(desired)
                 .filter(pod -> !hash.equals(LivePods.digest(pod.getMetadata()))
-                        || revision.filter(each -> !each.equals(
-                                        pod.getMetadata().getLabels().get(REVISION)))
+                        || revision.filter(each -> !each.equals(label(pod, REVISION)))
                                 .isPresent())
                 .count();
     }
@@ -109,7 +109,7 @@ record PodOverview(
     /** Returns which pods would fail together if one Kubernetes node were lost, if the cluster would not survive that. */
     Optional<String> colocation() {
         return sets.stream()
-                .sorted(Comparator.comparing(set -> set.getMetadata().getName()))
+                .sorted(Comparator.comparing(set -> name(set)))
                 .filter(set -> set.getSpec().getReplicas() > 1)
                 .flatMap(set -> colocation(set).stream())
                 .findFirst();
@@ -120,10 +120,9 @@ record PodOverview(
         boolean redis = StatefulSetSizes.isRedis(set);
         SortedMap<String, List<String>> byNode = new TreeMap<>();
         podsOf(set)
-                .filter(pod ->
-                        pod.getSpec().getNodeName() != null && pod.getMetadata().getDeletionTimestamp() == null)
+                .filter(pod -> pod.getSpec().getNodeName() != null && !pod.isMarkedForDeletion())
                 .forEach(pod -> byNode.computeIfAbsent(pod.getSpec().getNodeName(), node -> new ArrayList<>())
-                        .add(pod.getMetadata().getName()));
+                        .add(name(pod)));
         return byNode.entrySet().stream()
                 .filter(node -> node.getValue().size() >= (redis ? size : size / 2 + 1))
                 .findFirst()
@@ -139,8 +138,6 @@ record PodOverview(
     }
 
     private Stream<Pod> podsOf(StatefulSet set) {
-        Map<String, String> selector = set.getSpec().getSelector().getMatchLabels();
-        return pods.stream()
-                .filter(pod -> pod.getMetadata().getLabels().entrySet().containsAll(selector.entrySet()));
+        return LivePods.selected(set, pods);
     }
 }

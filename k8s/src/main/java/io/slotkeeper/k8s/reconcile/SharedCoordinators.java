@@ -41,8 +41,7 @@ record SharedCoordinators(RedisCoordinatorSet set, List<Pod> pods) {
 
     /** Lets the group's own token act on the group. */
     void admit(ClusterActions group, Optional<String> token) {
-        group.applier()
-                .secret(group.names().namespace(), ResourceNames.of(set).api())
+        group.secret(ResourceNames.of(set).api())
                 .flatMap(
                         secret -> ApiTokens.withGroupToken(secret, group.names().cluster(), token))
                 .filter(group.applier()::save)
@@ -57,14 +56,12 @@ record SharedCoordinators(RedisCoordinatorSet set, List<Pod> pods) {
     static void removeDeletedGroups(ClusterActions set, CoordinatorApi coordinators, CoordinatorsView view) {
         Applier applier = set.applier();
         String namespace = set.names().namespace();
-        for (String name : applier.secret(namespace, set.names().api())
-                .map(ApiTokens::groups)
-                .orElse(List.of())) {
+        for (String name : set.secret(set.names().api()).map(ApiTokens::groups).orElse(List.of())) {
             ResourceNames group = new ResourceNames(namespace, name, ResourceNames.Kind.GROUP);
             if (applier.resource(RedisGroup.class, namespace, name).isEmpty()
                     && isEmpty(applier, group)
                     && forget(set, coordinators, view, group)) {
-                applier.secret(namespace, set.names().api())
+                set.secret(set.names().api())
                         .flatMap(secret -> ApiTokens.withGroupToken(secret, name, Optional.empty()))
                         .ifPresent(applier::save);
             }
@@ -94,10 +91,7 @@ record SharedCoordinators(RedisCoordinatorSet set, List<Pod> pods) {
                         "GroupRemoved", "the deleted group " + group.cluster() + " was removed from the coordinators");
             } else if (!inMap && !nodes.isEmpty()) {
                 coordinators.startOperation(
-                        "forget-node",
-                        "",
-                        nodes,
-                        actions.cluster().clusterSpec().migration());
+                        "forget-node", "", nodes, actions.spec().migration());
             }
         } catch (CoordinatorsException e) {
             LOG.debug("The deleted group {} is not removed yet: {}", group, e.getMessage());

@@ -1,5 +1,7 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.k8s.api.BackupSpec;
@@ -17,10 +19,10 @@ import io.slotkeeper.k8s.api.ReservedDirectives;
 import io.slotkeeper.k8s.api.S3Spec;
 import io.slotkeeper.k8s.api.UnsafeValues;
 import io.slotkeeper.k8s.render.Images;
-import io.slotkeeper.k8s.render.InvalidSpecException;
 import io.slotkeeper.k8s.render.Ports;
 import io.slotkeeper.k8s.render.RenderRequest;
 import io.slotkeeper.k8s.render.Rendering;
+import io.slotkeeper.k8s.render.Rendering.InvalidSpecException;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +43,7 @@ final class SpecChecks {
 
     /** Returns the first problem with its reason and remedy, or empty if the spec is valid. */
     static Optional<String> problem(RedisResource cluster) {
-        String name = cluster.getMetadata().getName();
+        String name = name(cluster);
         boolean standalone = cluster.masterName().isPresent();
         int maxLength = ResourceNames.of(cluster).kind().maxNameLength();
         if (!NAME.matcher(name).matches() || name.length() > maxLength) {
@@ -92,7 +94,7 @@ final class SpecChecks {
         if (!(cluster instanceof RedisGroup group)) {
             return Optional.of("coordinators.shared: only a RedisGroup can share its coordinators");
         }
-        if (!List.of(GroupReport.DEFAULT_NAME, group.getMetadata().getName())
+        if (!List.of(GroupReport.DEFAULT_NAME, name(group))
                 .contains(group.getSpec().masterName())) {
             return Optional.of(
                     "masterName: with shared coordinators, the master name is the name of the resource; remove it");
@@ -110,9 +112,8 @@ final class SpecChecks {
     }
 
     private static Optional<String> encryptionProblem(RedisResource cluster) {
-        RedisClusterSpec spec = cluster.clusterSpec();
-        boolean set = cluster instanceof RedisCoordinatorSet;
-        if (set && spec.encryption().isDisabled()) {
+        if (cluster instanceof RedisCoordinatorSet
+                && cluster.clusterSpec().encryption().isDisabled()) {
             return Optional.of(
                     "encryption.enabled: shared coordinators need certificates, which keep each agent to its group");
         }
@@ -169,9 +170,7 @@ final class SpecChecks {
         Optional<String> argument = RedisSpec.argument(value).filter(text -> !text.contains("\n"));
         return argument.isEmpty()
                 ? Optional.of("'" + directive + "' must be a single-line string, a number, yes or no")
-                : (standalone
-                                ? UnsafeValues.reasonInGroup(directive, argument.get())
-                                : UnsafeValues.reason(directive, argument.get()))
+                : UnsafeValues.reason(directive, argument.get(), standalone)
                         .map(reason -> "'" + directive + "' must not be '" + argument.get() + "': " + reason);
     }
 }

@@ -1,5 +1,8 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -8,25 +11,27 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.slotkeeper.k8s.api.MaintenanceWindow;
 import io.slotkeeper.k8s.api.MetadataSpec;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
+import io.slotkeeper.k8s.api.RedisClusterStatus.UpdateStep;
 import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
+import io.slotkeeper.k8s.coordinators.CoordinatorsException;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
-import io.slotkeeper.k8s.redis.PasswordProbe;
 import io.slotkeeper.k8s.render.Directives;
 import io.slotkeeper.k8s.render.Encryption;
 import io.slotkeeper.k8s.render.Images;
-import io.slotkeeper.k8s.render.Inherited;
 import io.slotkeeper.k8s.render.RenderRequest;
+import io.slotkeeper.k8s.render.RenderRequest.Inherited;
 import io.slotkeeper.k8s.render.Rendering;
 import io.slotkeeper.k8s.render.ResourceNames;
-import io.slotkeeper.k8s.roll.MaintenanceWindows;
 import io.slotkeeper.k8s.roll.RollPlan;
 import io.slotkeeper.k8s.roll.RollPlanner;
 import io.slotkeeper.k8s.roll.ShardPods;
 import io.slotkeeper.k8s.scale.ScalePlan;
 import io.slotkeeper.k8s.scale.ScalePlanner;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +67,7 @@ final class SpecRollout {
     private final Applier applier;
     private final StatusReport report;
     private final LiveResources live;
-    private final ClusterPods pods;
+    private final List<Pod> pods;
     private final RedisResource coordinatorOwner;
     private final List<Pod> redisPods;
     private final Optional<CoordinatorApi> coordinators;
@@ -78,19 +83,19 @@ final class SpecRollout {
     SpecRollout(
             ClusterActions actions,
             LiveResources live,
-            ClusterPods pods,
+            List<Pod> pods,
             RedisResource coordinatorOwner,
             Optional<CoordinatorApi> coordinators,
             Optional<CoordinatorsView> view) {
         this.actions = actions;
-        this.spec = actions.cluster().clusterSpec();
+        this.spec = actions.spec();
         this.names = actions.names();
         this.applier = actions.applier();
         this.report = actions.report();
         this.live = live;
         this.pods = pods;
         this.coordinatorOwner = coordinatorOwner;
-        this.redisPods = pods.of(ResourceNames.REDIS);
+        this.redisPods = LivePods.ofComponent(pods, ResourceNames.REDIS);
         this.coordinators = coordinators;
         this.view = view;
         this.kept = new KeptVolumes(
@@ -108,7 +113,7 @@ final class SpecRollout {
                         || view.flatMap(CoordinatorsView::leader).isPresent();
     }
 
-    void run(Images images, ClusterSecrets secrets, PasswordProbe passwordProbe, Bootstrap bootstrap) {
+    void run(Images images, ClusterSecrets secrets, RedisServers servers, Bootstrap bootstrap) {
         Optional<String> refusal = formed || !redisSets.isEmpty() ? Optional.empty() : kept.refusal();
         if (refusal.isPresent()) {
             report.refused(KeptVolumes.REASON, refusal.get());
@@ -118,8 +123,8 @@ final class SpecRollout {
             report.expectLeader();
         }
         EncryptionSwitch encryption = new EncryptionSwitch(actions, allSets, pods, view);
-        Inherited inherited =
-                new Inherited(encryption.desired(isMaintenanceWindowOpen()), TlsSecret.nodeDomain(actions, redisSets));
+        Inherited inherited = new Inherited(
+                encryption.desired(isMaintenanceWindowOpen()), ClusterSecrets.nodeDomain(actions, redisSets));
         if (inherited.encryption() != Encryption.OFF && !new Certificates(actions, coordinatorOwner).ensure()) {
             return;
         }
@@ -128,16 +133,19 @@ final class SpecRollout {
                 spec,
                 formed,
                 coordinators,
-                applier.configMap(names.namespace(), names.nodes()),
+                applier.resource(ConfigMap.class, names.namespace(), names.nodes()),
                 redisSets,
                 kept.directives());
         Directives directives = names.hasNodes() ? settings.apply(memory) : Directives.of(spec);
-        CoordinatorScaling group = new CoordinatorScaling(actions, kept, pods.of(ResourceNames.COORDINATOR));
-        boolean ownsCoordinators = spec.coordinators().shared() == null;
+        CoordinatorScaling group =
+                new CoordinatorScaling(actions, kept, LivePods.ofComponent(pods, ResourceNames.COORDINATOR));
+        boolean ownsCoordinators = actions.ownsCoordinators();
         view.filter(snapshot -> ownsCoordinators)
                 .ifPresent(snapshot -> group.query(coordinators.orElseThrow(), snapshot));
         CoordinatorRestarts restarts = new CoordinatorRestarts(
-                pods.of(ResourceNames.COORDINATOR), group.podCount(coordinatorSet(allSets.stream()), formed), formed);
+                LivePods.ofComponent(pods, ResourceNames.COORDINATOR),
+                group.podCount(coordinatorSet(allSets.stream()), formed),
+                formed);
         List<HasMetadata> desired = new ArrayList<>(render(images, directives, secrets, restarts, inherited));
         // A backup of the incomplete data would become the newest one.
         desired.removeIf(resource -> resource instanceof CronJob && bootstrap.isPending());
@@ -157,7 +165,7 @@ final class SpecRollout {
         ScalePlan scale = scaleShards(memory);
         if ((scale.allowsRoll() && !settings.blocksRoll())
                 || !RollPlanner.stuckPods(shards, report.before().update()).isEmpty()) {
-            roll(shards, secrets, passwordProbe);
+            roll(shards, secrets, servers);
         }
         reportSettings(settings);
         if (view.filter(CoordinatorsView::ready).isPresent()) {
@@ -193,7 +201,7 @@ final class SpecRollout {
                 actions.cluster(),
                 images,
                 StatefulSetSizes.of(spec, names, redisSets, view, formed),
-                spec.coordinators().shared() == null
+                actions.ownsCoordinators()
                         ? restarts.count()
                         : coordinatorOwner.clusterSpec().coordinators().count(),
                 directives,
@@ -202,7 +210,7 @@ final class SpecRollout {
                 restarts.runningTemplateHashes(),
                 restarts.mustWait(),
                 restarts.initialSize(spec, allSets),
-                RedisVolumes.templateSize(spec, redisSets),
+                Claims.templateSize(spec, redisSets),
                 coordinatorOwner,
                 inherited));
     }
@@ -223,31 +231,36 @@ final class SpecRollout {
         // recreated from the old one.
         Optional<StatefulSet> coordinatorSet = coordinatorSet(live.all(StatefulSet.class));
         builtIn.forEach(resource -> applier.apply(resource, live));
-        new RedisVolumes(applier, actions.claims()).deleteClaimsOfRemovedPods(redisSets, builtIn);
+        for (StatefulSet before : redisSets) {
+            statefulSet(builtIn.stream(), name(before))
+                    .ifPresent(after -> actions.claims()
+                            .deleteOfRemovedPods(before, after.getSpec().getReplicas()));
+        }
         coordinatorSet.ifPresent(set -> restartCoordinators(restarts, set));
         obsoleteResources(desired).forEach(applier::delete);
         return true;
     }
 
     private Optional<StatefulSet> coordinatorSet(Stream<? extends HasMetadata> resources) {
+        return statefulSet(resources, names.coordinators());
+    }
+
+    private static Optional<StatefulSet> statefulSet(Stream<? extends HasMetadata> resources, String name) {
         return resources
-                .filter(resource -> resource instanceof StatefulSet
-                        && resource.getMetadata().getName().equals(names.coordinators()))
+                .filter(resource ->
+                        resource instanceof StatefulSet && name(resource).equals(name))
                 .map(StatefulSet.class::cast)
                 .findFirst();
     }
 
     private int outdatedCoordinators(List<HasMetadata> desired) {
         return coordinatorSet(desired.stream())
-                .map(
-                        new PodOverview(allSets, pods.all(), applier::podCreationFailure, report.now())
-                                ::outdatedCoordinators)
+                .map(new PodOverview(allSets, pods, applier::podCreationFailure, report.now())::outdatedCoordinators)
                 .orElse(0);
     }
 
     private void restartCoordinators(CoordinatorRestarts restarts, StatefulSet set) {
-        restarts.blocked(set)
-                .ifPresent(blocked -> report.updateBlocked(blocked.reason().name(), blocked.text()));
+        restarts.blocked(set).ifPresent(report::updateBlocked);
         restarts.podsToDelete(set).stream()
                 .filter(actions::deletePod)
                 .forEach(
@@ -263,17 +276,15 @@ final class SpecRollout {
      */
     private List<HasMetadata> obsoleteResources(List<HasMetadata> desired) {
         Set<String> keep = desired.stream().map(SpecRollout::key).collect(Collectors.toSet());
-        return live.types().stream()
-                .filter(type -> type != Pod.class)
-                .flatMap(type -> live.all(type).map(HasMetadata.class::cast))
+        return live.allButPods()
                 .filter(resource -> !keep.contains(key(resource)))
-                .filter(resource -> resource.getMetadata().getDeletionTimestamp() == null)
+                .filter(resource -> !resource.isMarkedForDeletion())
                 .filter(resource -> resource.hasOwnerReferenceFor(actions.cluster()))
                 .toList();
     }
 
     private static String key(HasMetadata resource) {
-        return resource.getKind() + "/" + resource.getMetadata().getName();
+        return resource.getKind() + "/" + name(resource);
     }
 
     private void maintainPods() {
@@ -288,19 +299,68 @@ final class SpecRollout {
         ScalePlan scale = view.map(snapshot -> new ScalePlanner(
                                 spec.shards(), spec.podsPerShard(), memory.lowestLimit(), snapshot, report.now())
                         .plan(LivePods.sets(redisSets, redisPods)))
-                .map(plan -> new ShardScaling(actions, coordinators.orElseThrow()).execute(plan))
+                .map(plan -> execute(plan, coordinators.orElseThrow()))
                 .orElse(ScalePlan.NONE);
         report.scaling(scale);
         return scale;
     }
 
-    private void roll(List<ShardPods> shards, ClusterSecrets secrets, PasswordProbe passwordProbe) {
+    /** Executes the plan's step, if it has one, and returns the plan for the status. */
+    private ScalePlan execute(ScalePlan plan, CoordinatorApi api) {
+        if (plan.step().isEmpty()) {
+            return plan;
+        }
+        if (!report.before().update().isEmpty()) {
+            return ScalePlan.waiting("scaling waits until the replaced pods are back in sync");
+        }
+        ScalePlan result = actions.scale(plan.text(), () -> {
+            switch (plan.step().get()) {
+                case ScalePlan.StartOperation start ->
+                    api.startOperation(start.kind(), start.shard(), start.nodes(), spec.migration());
+                case ScalePlan.Switchover(String shard, String to) -> api.switchover(shard, to);
+            }
+        });
+        return result.blocked().isPresent() ? result : plan;
+    }
+
+    private void roll(List<ShardPods> shards, ClusterSecrets secrets, RedisServers servers) {
         RollPlan roll = new RollPlanner(spec.update(), isMaintenanceWindowOpen(), view, formed, report.now())
                 .plan(shards, report.before().update());
-        Optional<RollPlan.Blocked> passwordProblem = secrets.password()
-                .map(secret -> new PasswordRotationCheck(secret, secrets.caCertificates(), passwordProbe))
-                .flatMap(check -> check.problem(LivePods.otherPodsInShards(roll.actions(), view, redisPods)));
-        new RollingUpdate(actions, coordinators).execute(roll, passwordProblem);
+        Optional<RollPlan.Blocked> passwordProblem =
+                secrets.rotationProblem(LivePods.otherPodsInShards(roll.actions(), view, redisPods), servers);
+        report.rolling(roll);
+        List<UpdateStep> steps = new ArrayList<>(roll.steps());
+        passwordProblem.ifPresentOrElse(
+                report::updateBlocked, () -> roll.actions().forEach(action -> execute(action, steps)));
+        report.steps(steps);
+    }
+
+    private void execute(RollPlan.Action action, List<UpdateStep> steps) {
+        if (action instanceof RollPlan.ReplacePod pod && actions.deletePod(pod)) {
+            actions.recordEvent(
+                    "PodReplaced",
+                    "pod " + pod.pod() + " is outdated and was deleted to be recreated from the new template");
+            steps.removeIf(step -> step.pod().equals(pod.pod()));
+            steps.add(new UpdateStep(
+                    pod.pod(),
+                    pod.uid(),
+                    report.now().truncatedTo(ChronoUnit.SECONDS).toString()));
+        } else if (action instanceof RollPlan.SwitchOver(String shard)) {
+            switchOver(shard);
+        }
+    }
+
+    private void switchOver(String shard) {
+        try {
+            coordinators.orElseThrow().switchover(shard);
+            actions.recordEvent(
+                    "HandedOver",
+                    "shard " + shard
+                            + " was switched over to a replica, so that the pod of the old primary can be replaced");
+        } catch (CoordinatorsException e) {
+            report.updateBlocked(
+                    "SwitchoverRefused", "shard " + shard + " cannot be switched over yet: " + e.getMessage());
+        }
     }
 
     private void reportSettings(RedisConfigUpdater settings) {
@@ -315,7 +375,7 @@ final class SpecRollout {
     }
 
     private void declareUsers(CoordinatorApi api) {
-        AclUserUpdater users = new AclUserUpdater(name -> applier.secret(names.namespace(), name), api, report.users());
+        AclUserUpdater users = new AclUserUpdater(name -> actions.secret(name), api, report.users());
         report.users(users.apply(spec.users(), this::persistUsers));
         if (!users.problems().isEmpty()) {
             report.updateBlocked("UsersNotDeclared", String.join("; ", users.problems()));
@@ -335,7 +395,7 @@ final class SpecRollout {
         try {
             step.run();
         } catch (KubernetesClientException e) {
-            report.degraded(ApiServerErrors.reason(e), e.getMessage());
+            report.degraded(Applier.reason(e), e.getMessage());
         }
     }
 
@@ -357,6 +417,6 @@ final class SpecRollout {
     }
 
     private boolean isMaintenanceWindowOpen() {
-        return MaintenanceWindows.isAnyOpen(spec.maintenanceWindows(), report.now());
+        return MaintenanceWindow.isAnyOpen(spec.maintenanceWindows(), report.now());
     }
 }

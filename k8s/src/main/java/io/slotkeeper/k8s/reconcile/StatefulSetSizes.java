@@ -1,5 +1,7 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.label;
+
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
@@ -87,11 +89,11 @@ record StatefulSetSizes(RedisClusterSpec spec, ResourceNames names, Optional<Coo
 
     /** Returns the number in the name of a Redis StatefulSet. */
     static int number(StatefulSet set) {
-        return Integer.parseInt(set.getMetadata().getLabels().get(ResourceNames.SHARD_SET));
+        return Integer.parseInt(label(set, ResourceNames.SHARD_SET));
     }
 
     /** Returns whether a StatefulSet runs Redis pods. */
     static boolean isRedis(StatefulSet set) {
-        return ResourceNames.REDIS.equals(set.getMetadata().getLabels().get(ResourceNames.COMPONENT));
+        return ResourceNames.REDIS.equals(label(set, ResourceNames.COMPONENT));
     }
 }

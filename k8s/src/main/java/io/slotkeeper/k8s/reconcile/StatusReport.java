@@ -1,5 +1,7 @@
 package io.slotkeeper.k8s.reconcile;
 
+import static io.slotkeeper.k8s.reconcile.LivePods.name;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.api.RedisClusterStatus;
@@ -92,7 +94,7 @@ final class StatusReport {
     }
 
     String nameTakenText(HasMetadata taken) {
-        return "the " + taken.getKind() + " " + taken.getMetadata().getName()
+        return "the " + taken.getKind() + " " + name(taken)
                 + " already exists and does not belong to this"
                 + " cluster, so it was not changed: create the " + cluster.getKind() + " with another name";
     }
@@ -132,6 +134,10 @@ final class StatusReport {
         conditions.set(ConditionType.UpdateBlocked, true, reason, text);
     }
 
+    void updateBlocked(RollPlan.Blocked blocked) {
+        updateBlocked(blocked.reason().name(), blocked.text());
+    }
+
     /** Appends a remark to the messages about the rolling update. */
     void appendToRollMessage(String text) {
         rollRemark += "; " + text;
@@ -146,7 +152,7 @@ final class StatusReport {
 
     void rolling(RollPlan roll) {
         outdatedRedisPods = roll.outdated();
-        roll.blocked().ifPresent(blocked -> updateBlocked(blocked.reason().name(), blocked.text()));
+        roll.blocked().ifPresent(this::updateBlocked);
         rollBlocked = roll.blocked();
     }
 
@@ -230,12 +236,12 @@ final class StatusReport {
         return spec.coordinators().shared() != null
                 && isNew
                 && view.filter(snapshot -> !snapshot.shards().isEmpty())
-                        .filter(snapshot -> snapshot.operations().stream()
-                                        .anyMatch(CoordinatorsView.Operation::isInProgress)
-                                || snapshot.nodesOf(cluster.getMetadata().getName()).stream()
-                                                .filter(CoordinatorsView.Node::isHealthy)
-                                                .count()
-                                        < spec.podsPerShard())
+                        .filter(snapshot ->
+                                snapshot.operations().stream().anyMatch(CoordinatorsView.Operation::isInProgress)
+                                        || snapshot.nodesOf(name(cluster)).stream()
+                                                        .filter(CoordinatorsView.Node::isHealthy)
+                                                        .count()
+                                                < spec.podsPerShard())
                         .isPresent();
     }
 

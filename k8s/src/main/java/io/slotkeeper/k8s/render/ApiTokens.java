@@ -49,9 +49,7 @@ public final class ApiTokens {
         return isCreatedByOperator(secret)
                 && Arrays.stream(ResourceNames.Kind.values())
                         .filter(kind -> kind != names.kind())
-                        .anyMatch(kind -> secret.getMetadata()
-                                .getLabels()
-                                .containsKey(new ResourceNames("", "", kind).ownerLabel()));
+                        .anyMatch(kind -> secret.getMetadata().getLabels().containsKey(kind.ownerLabel()));
     }
 
     /** Returns the keys that a Secret needs in order to be usable, but lacks. */

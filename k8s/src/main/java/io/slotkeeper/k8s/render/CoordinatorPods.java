@@ -3,17 +3,15 @@ package io.slotkeeper.k8s.render;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.RollingUpdateStatefulSetStrategyBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategyBuilder;
 import io.slotkeeper.k8s.api.CoordinatorsSpec;
 import io.slotkeeper.k8s.api.FailoverSpec;
-import io.slotkeeper.k8s.api.RedisClusterSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,29 +29,22 @@ import java.util.stream.Collectors;
  *
  * <p>No pod template depends on the number of coordinators, so changing that number restarts nothing.
  */
-final class CoordinatorPods {
+final class CoordinatorPods extends Pods {
     private static final String DATA_DIR = "/data";
     private static final String CONFIG_DIR = "/etc/slotkeeper/coordinator";
     /** The time for a terminating coordinator to transfer the leadership and close its log. */
     private static final long GRACE_SECONDS = 30;
 
-    private final RenderRequest request;
-    private final RedisClusterSpec spec;
     private final CoordinatorsSpec coordinators;
-    private final ResourceNames names;
-    private final TopologyAccess topology;
 
     CoordinatorPods(RenderRequest request) {
-        this.request = request;
-        this.spec = request.spec();
+        super(request);
         this.coordinators = spec.coordinators();
-        this.names = request.names();
-        this.topology = new TopologyAccess(request);
     }
 
     StatefulSet render() {
         PodTemplateSpec template =
-                new PodTemplates(request, "coordinators").merge(encrypted(template()), coordinators.podTemplate());
+                new PodTemplates(request, "coordinators").merge(template(), coordinators.podTemplate());
         String digest = Digest.of(template);
         Map<String, String> annotations = new TreeMap<>(template.getMetadata().getAnnotations());
         annotations.put(ResourceNames.RENDERED, digest);
@@ -61,25 +52,14 @@ final class CoordinatorPods {
         request.initialSize().ifPresent(size -> annotations.put(ResourceNames.FIRST_SIZE, size));
         request.inherited().encryption().annotate(annotations);
         template.getMetadata().setAnnotations(annotations);
-        return new StatefulSetBuilder()
-                .withMetadata(names.metadata(names.coordinators(), names.labels(ResourceNames.COORDINATOR)))
-                .withNewSpec()
-                .withReplicas(request.coordinatorPods())
-                .withServiceName(names.coordinators())
-                .withPodManagementPolicy("Parallel")
-                .withUpdateStrategy(strategy(digest))
-                .withNewPersistentVolumeClaimRetentionPolicy()
-                .withWhenDeleted(spec.whenDeleted().name())
-                .withWhenScaled("Retain")
-                .endPersistentVolumeClaimRetentionPolicy()
-                .withNewSelector()
-                .withMatchLabels(names.selector(ResourceNames.COORDINATOR))
-                .endSelector()
-                .withTemplate(template)
-                .withVolumeClaimTemplates(
-                        Pods.claim(names.dataVolume(), coordinators.storageSize(), coordinators.storageClassName()))
-                .endSpec()
-                .build();
+        return statefulSet(
+                names.metadata(names.coordinators(), ResourceNames.COORDINATOR),
+                names.coordinators(),
+                request.coordinatorPods(),
+                names.selector(ResourceNames.COORDINATOR),
+                strategy(digest),
+                template,
+                List.of(claim(names.dataVolume(), coordinators.storageSize(), coordinators.storageClassName())));
     }
 
     /**
@@ -115,68 +95,71 @@ final class CoordinatorPods {
     }
 
     private PodTemplateSpec template() {
-        Map<String, String> selector = names.selector(ResourceNames.COORDINATOR);
-        return new PodTemplateSpecBuilder()
-                .withNewMetadata()
-                .withLabels(names.labels(ResourceNames.COORDINATOR))
-                .endMetadata()
-                .withNewSpecLike(Pods.spreadSpec(request, selector))
+        PodSpec pod = spreadSpec(names.selector(ResourceNames.COORDINATOR))
                 .withTerminationGracePeriodSeconds(GRACE_SECONDS)
-                .withContainers(container())
+                .withContainers(coordinator())
                 .withVolumes(
-                        Pods.configMap("config", names.coordinators()), Pods.emptyDir("tmp"), Pods.apiTokens(names))
-                .addAllToVolumes(topology.volumes())
-                .endSpec()
+                        configMap("config", names.coordinators()), emptyDir("tmp"), secret(API_VOLUME, names.api()))
+                .addAllToVolumes(credentialVolumes())
                 .build();
-    }
-
-    private PodTemplateSpec encrypted(PodTemplateSpec template) {
-        Container container = template.getSpec().getContainers().get(0);
-        request.inherited().encryption().addTo(template.getSpec(), container, names.coordinatorCertificate());
+        Container container = pod.getContainers().getFirst();
+        request.inherited().encryption().addTo(pod, container, names.coordinatorCertificate());
         if (request.hasApiTls()) {
             Encryption.secureApi(container, names);
         }
-        return template;
+        return template(names.labels(ResourceNames.COORDINATOR), pod);
     }
 
-    private Container container() {
-        return new ContainerBuilder()
-                .withName("coordinator")
-                .withImage(request.coordinatorImage())
-                .withImagePullPolicy(Pods.PULL_POLICY)
+    private Container coordinator() {
+        return container("coordinator", request.coordinatorImage())
+                .withImagePullPolicy(PULL_POLICY)
                 .withArgs(arguments())
-                .withTerminationMessagePolicy(Pods.LOGS_ON_ERROR)
+                .withTerminationMessagePolicy(LOGS_ON_ERROR)
                 .withEnv(
-                        Pods.fieldEnv("POD_IP", "status.podIP"),
-                        Pods.fieldEnv("POD_NAME", "metadata.name"),
-                        // An environment variable instead of a flag, because the first release does not start with an
-                        // unknown flag.
-                        Pods.env("SLOTKEEPER_GROUPING", "names"),
-                        Pods.javaOptions(),
-                        Pods.apiToken())
-                .addAllToEnv(topology.environment())
+                        fieldEnv("POD_IP", "status.podIP"),
+                        fieldEnv("POD_NAME", "metadata.name"),
+                        // A flag in its place would change the template, and so restart the pods.
+                        env("SLOTKEEPER_GROUPING", "names"),
+                        javaOptions(),
+
+                        // Commands that users run in the container get the admin token.
+                        env("SLOTKEEPER_API_TOKEN_FILE", API_TOKEN_FILE))
+                .addAllToEnv(topologyEnvironment())
                 .withPorts(
-                        Pods.port("http", Ports.HTTP),
-                        Pods.port("cluster", Ports.CLUSTER),
-                        Pods.port("raft", Ports.RAFT),
-                        Pods.port("topology", Ports.TOPOLOGY))
+                        port("http", Ports.HTTP),
+                        port("cluster", Ports.CLUSTER),
+                        port("raft", Ports.RAFT),
+                        port("topology", Ports.TOPOLOGY))
                 .withResources(Objects.requireNonNullElseGet(
-                        coordinators.resources(), () -> Pods.resources("250m", "512Mi", "1280Mi")))
-                .withSecurityContext(SecurityContexts.ofContainer(spec))
+                        coordinators.resources(), () -> resources("250m", "512Mi", "1280Mi")))
                 // Allow an hour: coordinators of the first release respond only when their group has formed, and may be
                 // waiting for others that cannot start.
-                .withStartupProbe(Pods.httpProbe("/health/live", Ports.HTTP, 2, 1800))
+                .withStartupProbe(httpProbe("/health/live", Ports.HTTP, 2, 1800))
                 // A rolling update must restart the next coordinator only when this one is serving, not as soon as its
                 // process runs.
-                .withReadinessProbe(Pods.httpProbe("/health/live?serving", Ports.HTTP, 5, 2))
-                .withLivenessProbe(Pods.httpProbe("/health/live", Ports.HTTP, 10, 6))
+                .withReadinessProbe(httpProbe("/health/live?serving", Ports.HTTP, 5, 2))
+                .withLivenessProbe(httpProbe("/health/live", Ports.HTTP, 10, 6))
                 .withVolumeMounts(
-                        Pods.mount("config", CONFIG_DIR),
-                        Pods.mount(names.dataVolume(), DATA_DIR),
-                        Pods.mount("tmp", "/tmp"),
-                        Pods.mount(Pods.API_VOLUME, Pods.API_DIR))
-                .addAllToVolumeMounts(topology.mounts(Map.of()))
+                        mount("config", CONFIG_DIR),
+                        mount(names.dataVolume(), DATA_DIR),
+                        mount("tmp", "/tmp"),
+                        mount(API_VOLUME, API_DIR))
+                .addAllToVolumeMounts(mounts(Map.of()))
                 .build();
+    }
+
+    /** Returns the settings of the topology port, which serves Redis clients with the same credentials as the nodes. */
+    private List<EnvVar> topologyEnvironment() {
+        List<EnvVar> environment = new ArrayList<>();
+        environment.add(env("SLOTKEEPER_TOPOLOGY_PASSWORDS", spec.auth() == null ? "none" : AUTH_DIR));
+        if (spec.tls() != null) {
+            environment.add(env("SLOTKEEPER_TOPOLOGY_CERT_FILE", TLS_DIR + "/tls.crt"));
+            environment.add(env("SLOTKEEPER_TOPOLOGY_KEY_FILE", TLS_DIR + "/tls.key"));
+        }
+        if (request.hasOutsidePort()) {
+            environment.add(env("SLOTKEEPER_TOPOLOGY_OUTSIDE_PORT", Integer.toString(Ports.TOPOLOGY_OUTSIDE)));
+        }
+        return environment;
     }
 
     private List<String> arguments() {
@@ -190,7 +173,7 @@ final class CoordinatorPods {
                 "--raft-port=" + Ports.RAFT,
                 "--bridge-port=" + coordinators.bridgePort(),
                 "--data-dir=" + DATA_DIR + "/log",
-                "--api-tokens-file=" + Pods.API_DIR + "/" + ApiTokens.FILE,
+                "--api-tokens-file=" + API_DIR + "/" + ApiTokens.FILE,
                 "--failover-min-interval=" + failover.minIntervalMillis() + "ms",
                 "--lease=" + failover.leaseMillis() + "ms",
                 "--promote-partitioned=" + failover.promotePartitioned(),
@@ -229,7 +212,7 @@ final class CoordinatorPods {
                 + (ids.size() > 1 ? "replace-when-empty: true\n" : "")
                 + "cluster-name: \"" + names.prefix() + "\"\n";
         return new ConfigMapBuilder()
-                .withMetadata(names.metadata(names.coordinators(), names.labels(ResourceNames.COORDINATOR)))
+                .withMetadata(names.metadata(names.coordinators(), ResourceNames.COORDINATOR))
                 .addToData("coordinator.yaml", text)
                 .build();
     }
@@ -245,14 +228,5 @@ final class CoordinatorPods {
     static String seeds(ResourceNames names) {
         return names.coordinatorHost(names.coordinatorId(0)) + ":" + Ports.CLUSTER + "," + names.coordinatorsHost()
                 + ":" + Ports.CLUSTER;
-    }
-
-    /** Returns the REST base URLs of the first {@code count} coordinators, separated by commas. */
-    static String urls(RenderRequest request, int count) {
-        ResourceNames names = request.coordinatorNames();
-        return names.coordinatorIds(count).stream()
-                .map(id ->
-                        (request.hasApiTls() ? "https://" : "http://") + names.coordinatorHost(id) + ":" + Ports.HTTP)
-                .collect(Collectors.joining(","));
     }
 }

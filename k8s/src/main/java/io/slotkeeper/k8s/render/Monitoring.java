@@ -24,7 +24,7 @@ final class Monitoring {
         this.monitorLabels = request.spec().monitoring().serviceMonitorLabels();
         this.ports = request.spec().monitoring().exporter() == null
                 ? List.of("http", "agent-http")
-                : List.of("http", "agent-http", Exporter.PORT_NAME);
+                : List.of("http", "agent-http", RedisPods.EXPORTER_PORT_NAME);
     }
 
     GenericKubernetesResource serviceMonitor() {

@@ -12,12 +12,14 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.slotkeeper.k8s.api.MetadataSpec;
+import io.slotkeeper.k8s.render.Rendering.InvalidSpecException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Merges a user's pod template into a rendered one. The user's template only adds: it is refused if it contradicts a rendered value, or
@@ -62,6 +64,11 @@ final class PodTemplates {
     /** The containers whose resources have a field in the spec. */
     private static final Set<String> SIZED_IN_SPEC = Set.of("redis", "agent", "coordinator", "exporter");
 
+    /** The keys by which the Kubernetes operator and the StatefulSets find their resources and record their progress. */
+    private static final String RESERVED =
+            "slotkeeper\\.io/.*|app\\.kubernetes\\.io/(name|instance|component|managed-by)"
+                    + "|statefulset\\.kubernetes\\.io/.*|controller-revision-hash";
+
     private final RenderRequest request;
     private final String field;
 
@@ -103,7 +110,7 @@ final class PodTemplates {
         });
         ObjectMeta metadata = additions.getMetadata();
         if (metadata != null) {
-            UserMetadata.check(field + ".metadata", new MetadataSpec(metadata.getLabels(), metadata.getAnnotations()));
+            checkKeys(field + ".metadata", new MetadataSpec(metadata.getLabels(), metadata.getAnnotations()));
         }
     }
 
@@ -211,5 +218,20 @@ final class PodTemplates {
 
     private InvalidSpecException refusal(String path, String reason) {
         return new InvalidSpecException(field + ": remove " + path + ": " + reason);
+    }
+
+    /**
+     * Checks labels and annotations that users add. Returns them, or none for null.
+     *
+     * @throws InvalidSpecException if a key is reserved
+     */
+    static MetadataSpec checkKeys(String field, MetadataSpec metadata) {
+        MetadataSpec present = Objects.requireNonNullElse(metadata, MetadataSpec.NONE);
+        Stream.concat(present.labels().keySet().stream(), present.annotations().keySet().stream())
+                .filter(key -> key.matches(RESERVED))
+                .forEach(key -> {
+                    throw new InvalidSpecException(field + ": remove " + key + ": Slotkeeper sets it");
+                });
+        return present;
     }
 }

@@ -6,10 +6,9 @@ import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeerBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPortBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.util.ArrayList;
@@ -68,12 +67,10 @@ final class Protection {
 
     private PodDisruptionBudget budget(String name, String component, Map<String, String> selector) {
         return new PodDisruptionBudgetBuilder()
-                .withMetadata(names.metadata(name, names.labels(component)))
+                .withMetadata(names.metadata(name, component))
                 .withNewSpec()
                 .withMaxUnavailable(new IntOrString(1))
-                .withNewSelector()
-                .withMatchLabels(selector)
-                .endSelector()
+                .withSelector(Pods.matching(selector))
                 .endSpec()
                 .build();
     }
@@ -88,7 +85,7 @@ final class Protection {
         if (bridge != 0) {
             coordinatorPorts.add(bridge);
         }
-        coordinatorPorts.addAll(new TopologyAccess(request).ports());
+        coordinatorPorts.addAll(request.topologyPorts());
         List<Integer> nodePorts = request.spec().monitoring().exporter() == null
                 ? List.of(Ports.REDIS, Ports.AGENT_HTTP)
                 : List.of(Ports.REDIS, Ports.AGENT_HTTP, Ports.EXPORTER);
@@ -104,24 +101,16 @@ final class Protection {
 
     private NetworkPolicy policy(String name, String component, List<Integer> open) {
         List<NetworkPolicyPort> ports = open.stream()
-                .map(port -> new NetworkPolicyPortBuilder()
-                        .withPort(new IntOrString(port))
-                        .withProtocol("TCP")
-                        .build())
+                .map(port -> new NetworkPolicyPort(null, new IntOrString(port), "TCP"))
                 .toList();
         return new NetworkPolicyBuilder()
-                .withMetadata(names.metadata(name, names.labels(component)))
+                .withMetadata(names.metadata(name, component))
                 .withNewSpec()
-                .withNewPodSelector()
-                .withMatchLabels(names.selector(component))
-                .endPodSelector()
+                .withPodSelector(Pods.matching(names.selector(component)))
                 .withPolicyTypes("Ingress")
-                .addNewIngress()
-                .withPorts(ports)
-                .endIngress()
-                .addNewIngress()
-                .withFrom(peers())
-                .endIngress()
+                .withIngress(
+                        new NetworkPolicyIngressRule(List.of(), ports),
+                        new NetworkPolicyIngressRule(peers(), List.of()))
                 .endSpec()
                 .build();
     }
@@ -135,11 +124,7 @@ final class Protection {
             labels.put(ResourceNames.MEMBER_OF, coordinators.cluster());
         }
         return labels.entrySet().stream()
-                .map(label -> new NetworkPolicyPeerBuilder()
-                        .withNewPodSelector()
-                        .addToMatchLabels(label.getKey(), label.getValue())
-                        .endPodSelector()
-                        .build())
+                .map(label -> new NetworkPolicyPeer(null, null, Pods.matching(Map.ofEntries(label))))
                 .toList();
     }
 }

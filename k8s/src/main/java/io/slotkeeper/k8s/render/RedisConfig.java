@@ -17,28 +17,21 @@ import java.util.TreeMap;
  * container.
  */
 final class RedisConfig {
-    private static final String[] SCRIPTS = {"start.sh", "ready.sh", "leave.sh"};
+    private static final List<String> SCRIPTS = List.of("start.sh", "ready.sh", "leave.sh");
 
     private RedisConfig() {}
 
     static ConfigMap render(RenderRequest request) {
         ResourceNames names = request.names();
+        Map<String, String> data = new TreeMap<>();
+        data.put("redis.conf", redisConf(request, request.directives().written()));
+        SCRIPTS.forEach(script -> data.put(script, resource(script)));
         ConfigMap files = new ConfigMapBuilder()
-                .withMetadata(names.metadata(names.nodes(), names.labels(ResourceNames.REDIS)))
-                .withData(data(request, request.directives().written()))
+                .withMetadata(names.metadata(names.nodes(), ResourceNames.REDIS))
+                .withData(data)
                 .build();
         request.directives().annotate(files);
         return files;
-    }
-
-    /** Returns the file contents, keyed by file name. */
-    static Map<String, String> data(RenderRequest request, SortedMap<String, String> directives) {
-        Map<String, String> data = new TreeMap<>();
-        data.put("redis.conf", redisConf(request, directives));
-        for (String script : SCRIPTS) {
-            data.put(script, resource(script));
-        }
-        return data;
     }
 
     /** Renders {@code redis.conf}. Slotkeeper's directives come after the user's, because the last line wins. */

@@ -1,25 +1,23 @@
 package io.slotkeeper.k8s.render;
 
-import static io.slotkeeper.k8s.render.Pods.env;
-import static io.slotkeeper.k8s.render.Pods.fieldEnv;
-
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.ExecAction;
+import io.fabric8.kubernetes.api.model.Lifecycle;
+import io.fabric8.kubernetes.api.model.LifecycleBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import io.slotkeeper.k8s.api.CoordinatorsSpec;
-import io.slotkeeper.k8s.api.RedisClusterSpec;
-import io.slotkeeper.k8s.api.StorageSpec;
+import io.slotkeeper.k8s.api.MonitoringSpec;
+import io.slotkeeper.k8s.render.RenderRequest.Inherited;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,20 +34,10 @@ import java.util.regex.Pattern;
  * starts before Redis and stops after it. Both have a preStop hook. The agent's hook switches the shard over, and the
  * Redis hook waits for that.
  */
-final class RedisPods {
+final class RedisPods extends Pods {
+    static final String EXPORTER_PORT_NAME = "redis-metrics";
+
     private static final String CONF_DIR = "/etc/slotkeeper/redis";
-    static final String AUTH_DIR = "/etc/slotkeeper/auth";
-    /** The mount path of the TLS Secret. When its files change, the agents make the servers reload them. */
-    static final String TLS_DIR = "/etc/slotkeeper/tls";
-
-    /** The arguments with which agents and backups authenticate to the servers and verify their certificates. */
-    static final String PASSWORD_ARGUMENT = "--redis-password-file=" + AUTH_DIR + "/password";
-
-    static final List<String> TLS_ARGUMENTS = List.of(
-            "--redis-tls",
-            "--redis-ca-file=" + TLS_DIR + "/ca.crt",
-            "--redis-cert-file=" + TLS_DIR + "/tls.crt",
-            "--redis-key-file=" + TLS_DIR + "/tls.key");
 
     private static final String POD_DIR = "/etc/slotkeeper/pod";
     private static final String RUN_DIR = "/run/slotkeeper";
@@ -63,68 +51,45 @@ final class RedisPods {
     /** The termination grace period: time for the switchover, plus time for Redis to persist its data. */
     private static final long GRACE_SECONDS = 120;
 
-    private final RenderRequest request;
-    private final RedisClusterSpec spec;
-    private final ResourceNames names;
-    private final TopologyAccess access;
-
     RedisPods(RenderRequest request) {
-        this.request = request;
-        this.spec = request.spec();
-        this.names = request.names();
-        this.access = new TopologyAccess(request);
+        super(request);
     }
 
     StatefulSet render(int shard, int pods) {
         Map<String, String> labels = new TreeMap<>(names.labels(ResourceNames.REDIS));
         labels.put(ResourceNames.SHARD_SET, Integer.toString(shard));
         Optional.ofNullable(spec.coordinators().shared()).ifPresent(set -> labels.put(ResourceNames.MEMBER_OF, set));
-        StatefulSet set = new StatefulSetBuilder()
-                .withMetadata(names.metadata(names.shardSet(shard), labels))
-                .withNewSpec()
-                .withReplicas(pods)
-                .withServiceName(names.nodes())
-                .withPodManagementPolicy("Parallel")
-                .withNewUpdateStrategy()
-                .withType("OnDelete")
-                .endUpdateStrategy()
-                .withNewPersistentVolumeClaimRetentionPolicy()
-                .withWhenDeleted(spec.whenDeleted().name())
-                // Users scale to 0 to stop a cluster. The operator deletes the claims of nodes that it removes.
-                .withWhenScaled("Retain")
-                .endPersistentVolumeClaimRetentionPolicy()
-                .withNewSelector()
-                .withMatchLabels(names.selector(shard))
-                .endSelector()
-                .withTemplate(template(shard, labels))
-                .withVolumeClaimTemplates(claims())
-                .endSpec()
-                .build();
+        StatefulSet set = statefulSet(
+                names.metadata(names.shardSet(shard), labels),
+                names.nodes(),
+                pods,
+                names.selector(shard),
+                new StatefulSetUpdateStrategy(null, "OnDelete"),
+                template(shard, labels),
+                spec.storage() == null
+                        ? List.of()
+                        : List.of(claim(
+                                names.dataVolume(),
+                                request.claimSize(),
+                                spec.storage().storageClassName())));
         // The StatefulSet also records the directives, in case the ConfigMap is deleted.
         request.directives().annotate(set);
         return set;
     }
 
     private PodTemplateSpec template(int shard, Map<String, String> labels) {
-        Map<String, String> selector = names.selector(shard);
-        PodTemplateSpec rendered = new PodTemplateSpecBuilder()
-                .withNewMetadata()
-                .withLabels(labels)
-                .endMetadata()
-                .withNewSpecLike(Pods.spreadSpec(request, selector))
+        PodSpec pod = spreadSpec(names.selector(shard))
                 .withShareProcessNamespace(true)
                 .withTerminationGracePeriodSeconds(GRACE_SECONDS)
                 .withInitContainers(agent())
                 .withContainers(redis())
-                .addAllToContainers(Exporter.containers(spec))
+                .addAllToContainers(spec.monitoring().exporter() == null ? List.of() : List.of(exporter()))
                 .withVolumes(volumes())
-                .endSpec()
                 .build();
         Encryption encryption = request.inherited().encryption();
-        encryption.addTo(
-                rendered.getSpec(), rendered.getSpec().getInitContainers().get(0), names.agentCertificate());
-        PodTemplateSpec template =
-                new PodTemplates(request, "redis").merge(rendered, spec.redis().podTemplate());
+        encryption.addTo(pod, pod.getInitContainers().getFirst(), names.agentCertificate());
+        PodTemplateSpec template = new PodTemplates(request, "redis")
+                .merge(template(labels, pod), spec.redis().podTemplate());
         Map<String, String> annotations = new TreeMap<>(template.getMetadata().getAnnotations());
         annotations.put(ResourceNames.RENDERED, digest(template));
         encryption.annotate(annotations);
@@ -145,40 +110,29 @@ final class RedisPods {
     }
 
     private Container redis() {
-        return new ContainerBuilder()
-                .withName("redis")
-                .withImage(spec.redis().image())
+        return container("redis", spec.redis().image())
                 .withCommand("sh", CONF_DIR + "/start.sh")
                 .withEnv(redisEnvironment())
-                .withTerminationMessagePolicy(Pods.LOGS_ON_ERROR)
+                .withTerminationMessagePolicy(LOGS_ON_ERROR)
                 .withPorts(redisPorts())
                 .withResources(
                         Objects.requireNonNullElseGet(spec.redis().resources(), RedisPods::defaultRedisResources))
-                .withSecurityContext(SecurityContexts.ofContainer(spec))
                 // No liveness probe: the agent can distinguish a hung server from a busy one, and kills the server when
                 // appropriate.
                 .withNewReadinessProbe()
-                .withNewExec()
-                .withCommand("sh", CONF_DIR + "/ready.sh")
-                .endExec()
+                .withExec(new ExecAction(List.of("sh", CONF_DIR + "/ready.sh")))
                 .withPeriodSeconds(5)
                 .withTimeoutSeconds(5)
                 .withFailureThreshold(3)
                 .endReadinessProbe()
-                .withNewLifecycle()
-                .withNewPreStop()
-                .withNewExec()
-                .withCommand("sh", CONF_DIR + "/leave.sh")
-                .endExec()
-                .endPreStop()
-                .endLifecycle()
-                .withVolumeMounts(access.mounts(Map.of(names.dataVolume(), DATA_DIR, "conf", CONF_DIR, "run", RUN_DIR)))
+                .withLifecycle(preStop(List.of("sh", CONF_DIR + "/leave.sh")))
+                .withVolumeMounts(mounts(Map.of(names.dataVolume(), DATA_DIR, "conf", CONF_DIR, "run", RUN_DIR)))
                 .build();
     }
 
     private List<ContainerPort> redisPorts() {
-        ContainerPort clients = Pods.port("redis", Ports.REDIS);
-        return names.standalone() ? List.of(clients) : List.of(clients, Pods.port("bus", Ports.REDIS_BUS));
+        ContainerPort clients = port("redis", Ports.REDIS);
+        return names.standalone() ? List.of(clients) : List.of(clients, port("bus", Ports.REDIS_BUS));
     }
 
     private List<EnvVar> redisEnvironment() {
@@ -210,32 +164,25 @@ final class RedisPods {
     }
 
     private Container agent() {
-        return new ContainerBuilder()
-                .withName("agent")
-                .withImage(Objects.requireNonNullElse(
-                        spec.agent().image(), request.images().agent()))
-                .withImagePullPolicy(Pods.PULL_POLICY)
+        return container(
+                        "agent",
+                        Objects.requireNonNullElse(
+                                spec.agent().image(), request.images().agent()))
+                .withImagePullPolicy(PULL_POLICY)
                 .withRestartPolicy("Always")
                 .withArgs(agentArguments())
                 // The name is passed in the environment so that the preStop hook gets it too. Kubernetes does not
                 // expand variables in hook commands.
                 .withEnv(agentEnvironment())
-                .withPorts(Pods.port("agent-http", Ports.AGENT_HTTP))
+                .withPorts(port("agent-http", Ports.AGENT_HTTP))
                 .withResources(
                         Objects.requireNonNullElseGet(spec.agent().resources(), RedisPods::defaultAgentResources))
-                .withSecurityContext(SecurityContexts.ofContainer(spec))
                 // Allow five minutes: an agent responds only after it has found a coordinator, and may have to wait for
                 // one.
-                .withLivenessProbe(Pods.httpProbe("/health/live", Ports.AGENT_HTTP, 10, 30))
-                .withNewLifecycle()
-                .withNewPreStop()
-                .withNewExec()
-                .withCommand(leaveCommand())
-                .endExec()
-                .endPreStop()
-                .endLifecycle()
+                .withLivenessProbe(httpProbe("/health/live", Ports.AGENT_HTTP, 10, 30))
+                .withLifecycle(preStop(leaveCommand()))
                 // The agent saves lost writes in the server's directory.
-                .withVolumeMounts(access.mounts(Map.of(
+                .withVolumeMounts(mounts(Map.of(
                         names.dataVolume(),
                         DATA_DIR,
                         "pod",
@@ -244,22 +191,21 @@ final class RedisPods {
                         RUN_DIR,
                         "tmp",
                         TMP_DIR,
-                        Pods.API_VOLUME,
-                        Pods.API_DIR)))
+                        API_VOLUME,
+                        API_DIR)))
                 .build();
     }
 
     private List<EnvVar> agentEnvironment() {
         List<EnvVar> environment = new ArrayList<>(List.of(
-                fieldEnv("POD_IP", "status.podIP"), fieldEnv("SLOTKEEPER_NAME", "metadata.name"), Pods.javaOptions()));
+                fieldEnv("POD_IP", "status.podIP"), fieldEnv("SLOTKEEPER_NAME", "metadata.name"), javaOptions()));
         if (spec.network().podServices() != null) {
             environment.add(env("SLOTKEEPER_OUTSIDE_FILE", POD_DIR + "/outside"));
         }
         Optional<String> outside = Optional.ofNullable(spec.network().outside())
                 .or(() -> request.inherited().nodeDomain().map(domain -> "$(POD_NAME)." + domain + ":" + Ports.REDIS));
         if (outside.isPresent()) {
-            // An environment variable instead of a flag, because an agent of the first release does not start with an
-            // unknown flag.
+            // A flag in its place would change the template, and so restart the pods.
             environment.addAll(List.of(
                     fieldEnv("POD_NAME", "metadata.name"),
                     fieldEnv("HOST_IP", "status.hostIP"),
@@ -283,7 +229,7 @@ final class RedisPods {
      * JVM in that container at a critical moment.
      */
     private static ResourceRequirements defaultAgentResources() {
-        return Pods.resources("100m", "128Mi", "384Mi");
+        return resources("100m", "128Mi", "384Mi");
     }
 
     private List<String> agentArguments() {
@@ -294,12 +240,7 @@ final class RedisPods {
                 "--cluster-port=" + Ports.AGENT_CLUSTER,
                 "--http-port=" + Ports.AGENT_HTTP,
                 "--seeds=" + CoordinatorPods.seeds(request.coordinatorNames())));
-        if (spec.auth() != null) {
-            arguments.add(PASSWORD_ARGUMENT);
-        }
-        if (spec.tls() != null) {
-            arguments.addAll(TLS_ARGUMENTS);
-        }
+        arguments.addAll(credentialArguments());
         return arguments;
     }
 
@@ -320,8 +261,8 @@ final class RedisPods {
                 "slotkeeper",
                 "leave",
                 // The command skips the names that do not resolve.
-                "--coordinator=" + CoordinatorPods.urls(request, CoordinatorsSpec.MAX_COUNT),
-                "--api-token-file=" + Pods.API_DIR + "/" + ApiTokens.ADMIN,
+                "--coordinator=" + coordinatorUrls(CoordinatorsSpec.MAX_COUNT),
+                "--api-token-file=" + API_TOKEN_FILE,
                 "--timeout=" + (LEAVE_SECONDS - 5) + "s",
                 "--then-create=" + RUN_DIR + "/left"));
         if (request.hasApiTls()) {
@@ -332,7 +273,7 @@ final class RedisPods {
 
     private List<Volume> volumes() {
         List<Volume> volumes = new ArrayList<>(List.of(
-                Pods.configMap("conf", names.nodes()),
+                configMap("conf", names.nodes()),
                 new VolumeBuilder()
                         .withName("run")
                         .withNewEmptyDir()
@@ -343,26 +284,51 @@ final class RedisPods {
                 new VolumeBuilder()
                         .withName("pod")
                         .withNewDownwardAPI()
-                        .withItems(Pods.annotationFile("zone", ResourceNames.ZONE))
+                        .withItems(annotationFile("zone", ResourceNames.ZONE))
                         .addAllToItems(
                                 spec.network().podServices() == null
                                         ? List.of()
-                                        : List.of(Pods.annotationFile("outside", ResourceNames.OUTSIDE)))
+                                        : List.of(annotationFile("outside", ResourceNames.OUTSIDE)))
                         .endDownwardAPI()
                         .build(),
-                Pods.emptyDir("tmp"),
-                Pods.apiTokens(names)));
+                emptyDir("tmp"),
+                secret(API_VOLUME, names.api())));
         if (spec.storage() == null) {
-            volumes.add(Pods.emptyDir(names.dataVolume()));
+            volumes.add(emptyDir(names.dataVolume()));
         }
-        volumes.addAll(access.volumes());
+        volumes.addAll(credentialVolumes());
         return volumes;
     }
 
-    private List<PersistentVolumeClaim> claims() {
-        StorageSpec storage = spec.storage();
-        return storage == null
-                ? List.of()
-                : List.of(Pods.claim(names.dataVolume(), request.claimSize(), storage.storageClassName()));
+    private static Lifecycle preStop(List<String> command) {
+        return new LifecycleBuilder()
+                .withNewPreStop()
+                .withExec(new ExecAction(command))
+                .endPreStop()
+                .build();
+    }
+
+    /** Returns the {@code redis_exporter} sidecar. It has no probes, so that a slow scrape cannot make its pod unready. */
+    private Container exporter() {
+        List<EnvVar> environment = new ArrayList<>();
+        environment.add(env("REDIS_ADDR", (spec.tls() == null ? "redis" : "rediss") + "://127.0.0.1:" + Ports.REDIS));
+        // Through /scrape, anyone could read keys, or have the password sent to a server of their choice.
+        environment.add(env("REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT", "true"));
+        if (spec.auth() != null) {
+            environment.add(secretEnv("REDIS_PASSWORD", spec.auth().secretName(), "password", false));
+        }
+        if (spec.tls() != null) {
+            // The connection does not leave the pod, and the certificate does not name the loopback address.
+            environment.add(env("REDIS_EXPORTER_SKIP_TLS_VERIFICATION", "true"));
+        }
+        MonitoringSpec.ExporterSpec exporter = spec.monitoring().exporter();
+        return container("exporter", exporter.image())
+                .withImagePullPolicy(PULL_POLICY)
+                .withEnv(environment)
+                .withPorts(port(EXPORTER_PORT_NAME, Ports.EXPORTER))
+                .withResources(
+                        Objects.requireNonNullElseGet(exporter.resources(), () -> resources("10m", "32Mi", "128Mi")))
+                .withTerminationMessagePolicy(LOGS_ON_ERROR)
+                .build();
     }
 }

@@ -2,6 +2,8 @@ package io.slotkeeper.k8s.render;
 
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.api.RedisResource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -95,5 +97,31 @@ public record RenderRequest(
     String coordinatorImage() {
         return Objects.requireNonNullElse(
                 coordinatorOwner.clusterSpec().coordinators().image(), images.coordinator());
+    }
+
+    /**
+     * Returns the topology ports that clients may reach. Omits a port that the spec assigns to the event bus bridge,
+     * which takes precedence.
+     */
+    List<Integer> topologyPorts() {
+        List<Integer> ports = new ArrayList<>(List.of(Ports.TOPOLOGY));
+        if (hasOutsidePort()) {
+            ports.add(Ports.TOPOLOGY_OUTSIDE);
+        }
+        ports.remove(/* element */ spec().coordinators().bridgePort());
+        return ports;
+    }
+
+    /**
+     * What the running pods decide, so that a new release of the Kubernetes operator does not change them by itself.
+     *
+     * @param nodeDomain the domain under which the Redis pods announce their names; empty if they announce IP addresses
+     */
+    public record Inherited(Encryption encryption, Optional<String> nodeDomain) {
+        /** Nothing is encrypted or announced. */
+        public static final Inherited NOTHING = new Inherited(Encryption.OFF, Optional.empty());
+
+        /** The variable of the Redis container that holds the {@link #nodeDomain}. */
+        public static final String NODE_DOMAIN = "NODE_DOMAIN";
     }
 }

@@ -38,7 +38,7 @@ public final class Rendering {
      * @throws InvalidSpecException if a pod template or metadata of the spec is refused
      */
     public static List<HasMetadata> of(RenderRequest request) {
-        UserMetadata.check("volumeClaimMetadata", request.spec().volumeClaimMetadata());
+        PodTemplates.checkKeys("volumeClaimMetadata", request.spec().volumeClaimMetadata());
         List<HasMetadata> all = new ArrayList<>();
         Protection protection = new Protection(request);
         CoordinatorPods coordinators = new CoordinatorPods(request);
@@ -62,10 +62,10 @@ public final class Rendering {
             all.add(redis.render(number, pods));
         });
         if (request.spec().backup() != null) {
-            all.add(new BackupJob(request).render());
+            all.add(new JobPods(request).backup());
         }
         if (request.spec().bootstrap() != null) {
-            all.add(new BootstrapJob(request).render());
+            all.add(new JobPods(request).bootstrap());
         }
         Monitoring monitoring = new Monitoring(request);
         if (request.spec().monitoring().serviceMonitor()) {
@@ -97,5 +97,12 @@ public final class Rendering {
                 .withController(true)
                 .withBlockOwnerDeletion(true)
                 .build();
+    }
+
+    /** A spec that cannot be rendered. The message names the field and the reason. */
+    public static final class InvalidSpecException extends RuntimeException {
+        InvalidSpecException(String message) {
+            super(message);
+        }
     }
 }

@@ -45,6 +45,11 @@ public record ResourceNames(String namespace, String cluster, Kind kind) {
             return type == RedisGroup.class ? GROUP : type == RedisCoordinatorSet.class ? COORDINATOR_SET : CLUSTER;
         }
 
+        /** Returns the label whose value is the name of the resource. */
+        public String ownerLabel() {
+            return label;
+        }
+
         /** Returns the maximum length of a resource's name. */
         public int maxNameLength() {
             return MAX_PREFIX_LENGTH - suffix.length();
@@ -260,6 +265,11 @@ public record ResourceNames(String namespace, String cluster, Kind kind) {
                 .withNamespace(namespace)
                 .withLabels(labels)
                 .build();
+    }
+
+    /** Returns the metadata for a resource of one component. */
+    ObjectMeta metadata(String name, String component) {
+        return metadata(name, labels(component));
     }
 
     /** Returns the labels that every resource of the cluster has. */

@@ -42,7 +42,7 @@ final class Services {
         if (request.spec().network().podServices() != null) {
             services.addAll(external());
         }
-        MetadataSpec additions = UserMetadata.check(
+        MetadataSpec additions = PodTemplates.checkKeys(
                 "network.serviceMetadata", request.spec().network().serviceMetadata());
         for (Service service : services) {
             service.getMetadata().getLabels().putAll(additions.labels());
@@ -57,8 +57,7 @@ final class Services {
         if (bridge != 0) {
             ports.add(port("bridge", bridge));
         }
-        new TopologyAccess(request)
-                .ports()
+        request.topologyPorts()
                 .forEach(port ->
                         ports.add(port == Ports.TOPOLOGY ? topologyPort("topology") : port("topology-outside", port)));
         return ports;
@@ -78,7 +77,7 @@ final class Services {
         List<ServicePort> ports =
                 new ArrayList<>(List.of(port("redis", Ports.REDIS), port("agent-http", Ports.AGENT_HTTP)));
         if (request.spec().monitoring().exporter() != null) {
-            ports.add(port(Exporter.PORT_NAME, Ports.EXPORTER));
+            ports.add(port(RedisPods.EXPORTER_PORT_NAME, Ports.EXPORTER));
         }
         return ports;
     }

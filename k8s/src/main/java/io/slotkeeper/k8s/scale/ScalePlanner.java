@@ -3,9 +3,9 @@ package io.slotkeeper.k8s.scale;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Node;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Operation;
-import io.slotkeeper.k8s.scale.RedisStatefulSet.Pod;
 import io.slotkeeper.k8s.scale.ScalePlan.StartOperation;
 import io.slotkeeper.k8s.scale.ScalePlan.Switchover;
+import io.slotkeeper.k8s.scale.ScalePlanner.RedisStatefulSet.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -103,7 +103,7 @@ public record ScalePlanner(int shards, int podsPerShard, double memoryLimitBytes
         for (int number = 0; number < shards; number++) {
             RedisStatefulSet set = set(sets, number).orElseThrow();
             List<String> joined = set.pods().stream()
-                    .map(Pod::name)
+                    .map(RedisStatefulSet.Pod::name)
                     .filter(pod -> shardOf(pod).isPresent())
                     .toList();
             if (joined.size() >= podsPerShard) {
@@ -251,7 +251,7 @@ public record ScalePlanner(int shards, int podsPerShard, double memoryLimitBytes
     private List<String> spares(RedisStatefulSet set) {
         return set.pods().stream()
                 .filter(pod -> pod.ready() && pod.ordinal() < podsPerShard)
-                .map(Pod::name)
+                .map(RedisStatefulSet.Pod::name)
                 .filter(pod -> view.node(pod)
                         .filter(node -> node.shard().isEmpty() && node.up())
                         .isPresent())
@@ -267,5 +267,26 @@ public record ScalePlanner(int shards, int podsPerShard, double memoryLimitBytes
 
     private Optional<String> shardOf(String pod) {
         return view.node(pod).flatMap(Node::shard);
+    }
+
+    /**
+     * An existing Redis StatefulSet, as the scaling planner sees it.
+     *
+     * @param number the number of the StatefulSet, starting at 0
+     * @param pods the existing pods, sorted by ordinal
+     */
+    public record RedisStatefulSet(int number, List<Pod> pods) {
+        public RedisStatefulSet {
+            pods = List.copyOf(pods);
+        }
+
+        /**
+         * A Redis pod.
+         *
+         * @param name the name of the pod, which is also the name of its agent
+         * @param ordinal the pod's ordinal in its StatefulSet
+         * @param ready whether the pod is ready and not terminating
+         */
+        public record Pod(String name, int ordinal, boolean ready) {}
     }
 }

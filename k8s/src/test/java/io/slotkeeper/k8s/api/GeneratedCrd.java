@@ -63,6 +63,20 @@ final class GeneratedCrd {
                     "conditions.type",
                     "Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked, BackupFailed, PodsColocated or Bootstrapped."));
 
+    /** The directives with a reserved prefix that exist in Redis 8 and Valkey 9. The schema cannot reject by prefix. */
+    private static final List<String> PREFIXED = ReservedDirectives.words("""
+            cluster-allow-pubsubshard-when-down cluster-allow-reads-when-down cluster-allow-replica-migration
+            cluster-announce-bus-port cluster-announce-client-ipv4 cluster-announce-client-ipv6 cluster-announce-hostname
+            cluster-announce-human-nodename cluster-announce-ip cluster-announce-port cluster-announce-tls-port
+            cluster-config-file cluster-enabled cluster-link-sendbuf-limit cluster-migration-barrier
+            cluster-node-timeout cluster-port cluster-preferred-endpoint-type cluster-replica-no-failover
+            cluster-replica-validity-factor cluster-require-full-coverage cluster-slave-no-failover
+            cluster-slave-validity-factor
+            tls-auth-clients tls-ca-cert-dir tls-ca-cert-file tls-cert-file tls-ciphers tls-ciphersuites
+            tls-client-cert-file tls-client-key-file tls-client-key-file-pass tls-cluster tls-dh-params-file tls-key-file
+            tls-key-file-pass tls-port tls-prefer-server-ciphers tls-protocols tls-replication tls-session-cache-size
+            tls-session-cache-timeout tls-session-caching""");
+
     private GeneratedCrd() {}
 
     static CustomResourceDefinition generate(Class<? extends RedisResource> kind, Path directory) throws IOException {
@@ -173,7 +187,9 @@ final class GeneratedCrd {
     private static void openConfig(JSONSchemaProps config) {
         config.setAdditionalProperties(null);
         config.setXKubernetesPreserveUnknownFields(true);
-        for (String name : ReservedDirectives.known()) {
+        for (String name : Stream.concat(ReservedDirectives.OTHERS.stream(), PREFIXED.stream())
+                .sorted()
+                .toList()) {
             config.getProperties()
                     .put(
                             name,

@@ -16,7 +16,6 @@ import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisCoordinatorSet;
 import io.slotkeeper.k8s.api.RedisGroup;
 import io.slotkeeper.k8s.api.RedisResource;
-import io.slotkeeper.k8s.reconcile.ClusterReconciler;
 import io.slotkeeper.k8s.reconcile.LiveResources;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.HashMap;
@@ -132,11 +131,6 @@ public final class ApiServer implements AutoCloseable {
                                         .getItems())
                         .stream()
                         .map(type::cast);
-            }
-
-            @Override
-            public Set<Class<? extends HasMetadata>> types() {
-                return ClusterReconciler.WATCHED;
             }
         };
     }

@@ -15,9 +15,6 @@ import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.route.PrimaryService;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.time.Clock;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +25,7 @@ class GroupReconcilerTest extends ReconcilerFixture {
     private static final ResourceNames NAMES = new ResourceNames("ns", "demo", ResourceNames.Kind.GROUP);
 
     private final FakeCoordinators ofGroup = FakeCoordinators.ofGroup("demo", 3);
-    private final List<String> disconnected = new ArrayList<>();
+    private final List<String> disconnected = servers.disconnected;
 
     @Test
     void theServicesFollowTheRolesAndAFormerPrimaryLosesItsClients() {
@@ -129,8 +126,7 @@ class GroupReconcilerTest extends ReconcilerFixture {
     @Test
     void theTokensOfAClusterAreNotAdopted() {
         var cluster = api.client().resource(Clusters.named("demo-group")).create();
-        new Reconciliation(cluster, api.live(cluster), new Applier(api.client()), servers, now)
-                .run(IMAGES, (running, token) -> Optional.empty());
+        new Reconciliation(cluster, api.live(cluster), api.client(), settings(coordinators)).run();
         applyGroup("{}");
         settleGroup(1);
         assertThat(degraded())
@@ -159,9 +155,8 @@ class GroupReconcilerTest extends ReconcilerFixture {
         settleGroup(2);
         LiveResources live = api.live(group());
         api.client().resource(group()).delete();
-        live.types()
-                .forEach(type -> live.all(type)
-                        .forEach(each -> api.client().resource(each).delete()));
+        ClusterReconciler.WATCHED.forEach(type ->
+                live.all(type).forEach(each -> api.client().resource(each).delete()));
 
         applyGroup("masterName: other");
         settleGroup(1);
@@ -209,14 +204,7 @@ class GroupReconcilerTest extends ReconcilerFixture {
     private void settleGroup(int rounds) {
         for (int i = 0; i < rounds; i++) {
             startNewServers();
-            ClusterReconciler shared = new ClusterReconciler(
-                    IMAGES,
-                    (running, token) -> running.isEmpty() ? Optional.empty() : Optional.of(ofGroup),
-                    servers,
-                    Clock.fixed(now, ZoneOffset.UTC),
-                    ClusterReconciler.ResyncIntervals.DEFAULT);
-            new GroupReconciler(shared, (address, passwords, authority) -> disconnected.add(address))
-                    .reconcile(group(), context(api.live(group())));
+            new ClusterReconciler.ForGroups(settings(ofGroup)).reconcile(group(), context(api.live(group())));
             pods.run();
             now = now.plusSeconds(1);
         }

@@ -110,7 +110,7 @@ class KeptVolumesTest extends ReconcilerFixture {
         applySpec(spec);
         settle();
         LiveResources live = api.live(cluster());
-        live.types().stream()
+        ClusterReconciler.WATCHED.stream()
                 .flatMap(live::all)
                 .toList()
                 .forEach(resource -> api.client().resource(resource).delete());

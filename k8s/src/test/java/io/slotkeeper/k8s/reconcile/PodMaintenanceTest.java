@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.slotkeeper.k8s.FakeCoordinators;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.List;
@@ -70,7 +71,7 @@ class PodMaintenanceTest extends ReconcilerFixture {
         api.client().pods().inNamespace("ns").withName(POD).delete();
         settle();
 
-        assertThat(redisPods()).hasSize(2).allMatch(LivePods::isReady);
+        assertThat(redisPods()).hasSize(2).allMatch(Readiness::isPodReady);
         assertThat(podsInBudget()).containsExactly("demo-shard-0-0");
     }
 

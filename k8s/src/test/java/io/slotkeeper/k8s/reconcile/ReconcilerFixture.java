@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -18,7 +19,9 @@ import io.slotkeeper.k8s.mock.PodController;
 import io.slotkeeper.k8s.render.Images;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -96,15 +99,14 @@ abstract class ReconcilerFixture {
     /** Gives the servers of new pods the current passwords of the Secret. */
     void startNewServers() {
         new Applier(api.client())
-                .secret("ns", "pw")
+                .resource(Secret.class, "ns", "pw")
                 .ifPresent(secret -> servers.started(redisPods(), new PasswordSecret(secret)));
     }
 
     void reconcileOnce() {
         startNewServers();
         RedisCluster cluster = cluster();
-        new Reconciliation(cluster, api.live(cluster), new Applier(api.client()), servers, now)
-                .run(IMAGES, (pods, token) -> pods.isEmpty() ? Optional.empty() : Optional.of(coordinators));
+        new Reconciliation(cluster, api.live(cluster), api.client(), settings(coordinators)).run();
         now = now.plusSeconds(1);
     }
 
@@ -167,12 +169,9 @@ abstract class ReconcilerFixture {
     Map<String, String> versions() {
         Map<String, String> versions = new TreeMap<>();
         LiveResources live = api.live(cluster());
-        live.types()
-                .forEach(type -> live.all(type)
-                        .forEach(resource -> versions.put(
-                                resource.getKind() + "/"
-                                        + resource.getMetadata().getName(),
-                                text(resource))));
+        ClusterReconciler.WATCHED.forEach(type -> live.all(type)
+                .forEach(resource -> versions.put(
+                        resource.getKind() + "/" + resource.getMetadata().getName(), text(resource))));
         return versions;
     }
 
@@ -231,5 +230,14 @@ abstract class ReconcilerFixture {
                 .require()
                 .getSpec()
                 .getReplicas();
+    }
+
+    ClusterReconciler.Settings settings(FakeCoordinators fake) {
+        return new ClusterReconciler.Settings(
+                IMAGES,
+                (running, token) -> running.isEmpty() ? Optional.empty() : Optional.of(fake),
+                servers,
+                Clock.fixed(now, ZoneOffset.UTC),
+                ClusterReconciler.ResyncIntervals.DEFAULT);
     }
 }

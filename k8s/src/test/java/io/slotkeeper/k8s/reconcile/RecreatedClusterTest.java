@@ -55,7 +55,7 @@ class RecreatedClusterTest extends ReconcilerFixture {
         applySpec("{}");
         settle();
         LiveResources first = api.live(cluster());
-        first.types().stream()
+        ClusterReconciler.WATCHED.stream()
                 .filter(type -> type != Pod.class)
                 .flatMap(first::all)
                 .toList()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.RollingUpdateStatefulSetStrategy;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.time.Instant;
 import java.util.List;
@@ -46,7 +47,7 @@ class SpecCorrectionTest extends ReconcilerFixture {
         assertThat(api.client().pods().inNamespace("ns").list().getItems())
                 .hasSize(9)
                 .allSatisfy(pod -> {
-                    assertThat(LivePods.isReady(pod))
+                    assertThat(Readiness.isPodReady(pod))
                             .as(pod.getMetadata().getName())
                             .isTrue();
                     assertThat(pod.getSpec().getContainers().get(0).getImage()).isEqualTo("right:1");

@@ -36,12 +36,12 @@ class StaleCacheTest extends ReconcilerFixture {
     }
 
     private void reconcile(RedisCluster cached) {
-        new ClusterReconciler(
+        new ClusterReconciler.ForClusters(new ClusterReconciler.Settings(
                         IMAGES,
                         (pods, token) -> Optional.of(coordinators),
                         servers,
                         Clock.fixed(now, ZoneOffset.UTC),
-                        ClusterReconciler.ResyncIntervals.DEFAULT)
+                        ClusterReconciler.ResyncIntervals.DEFAULT))
                 .reconcile(cached, context(cached));
     }
 

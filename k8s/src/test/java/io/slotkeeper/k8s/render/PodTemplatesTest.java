@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.slotkeeper.k8s.Clusters;
 import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.render.Rendering.InvalidSpecException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -17,7 +17,7 @@ class MaintenanceWindowsTest {
 
     @Test
     void withoutWindowsMaintenanceIsAlwaysAllowed() {
-        assertThat(MaintenanceWindows.isAnyOpen(List.of(), Instant.parse("2026-11-25T10:00:00Z")))
+        assertThat(MaintenanceWindow.isAnyOpen(List.of(), Instant.parse("2026-11-25T10:00:00Z")))
                 .isTrue();
     }
 
@@ -31,13 +31,13 @@ class MaintenanceWindowsTest {
         "2026-11-25T00:30:00Z, false",
     })
     void aWindowMayEndOnTheNextDay(Instant now, boolean open) {
-        assertThat(MaintenanceWindows.isAnyOpen(WEDNESDAY_NIGHT, now)).isEqualTo(open);
+        assertThat(MaintenanceWindow.isAnyOpen(WEDNESDAY_NIGHT, now)).isEqualTo(open);
     }
 
     @ParameterizedTest
     @CsvSource({"2026-11-25T02:00:00Z, true", "2026-11-28T02:59:00Z, true", "2026-11-28T03:00:00Z, false"})
     void aWindowWithoutDaysOpensEveryDay(Instant now, boolean open) {
-        assertThat(MaintenanceWindows.isAnyOpen(List.of(new MaintenanceWindow(null, "02:00", 60)), now))
+        assertThat(MaintenanceWindow.isAnyOpen(List.of(new MaintenanceWindow(null, "02:00", 60)), now))
                 .isEqualTo(open);
     }
 }

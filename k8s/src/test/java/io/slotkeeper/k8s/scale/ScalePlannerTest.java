@@ -6,6 +6,7 @@ import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Node;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Shard;
 import io.slotkeeper.k8s.coordinators.ShardFinding;
+import io.slotkeeper.k8s.scale.ScalePlanner.RedisStatefulSet;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -60,11 +61,10 @@ class ScalePlannerTest {
         List<RedisStatefulSet> sets = List.of(
                 new RedisStatefulSet(
                         0,
-                        2,
                         List.of(
                                 new RedisStatefulSet.Pod(KEPT_POD, 0, true),
                                 new RedisStatefulSet.Pod(REMOVED_POD, 1, true))),
-                new RedisStatefulSet(1, 1, List.of(new RedisStatefulSet.Pod(added, 0, true))));
+                new RedisStatefulSet(1, List.of(new RedisStatefulSet.Pod(added, 0, true))));
 
         assertThat(new ScalePlanner(2, 1, Double.POSITIVE_INFINITY, view, Instant.EPOCH)
                         .plan(sets)
@@ -77,7 +77,6 @@ class ScalePlannerTest {
         CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, true, "", shards, nodes, List.of());
         RedisStatefulSet set = new RedisStatefulSet(
                 0,
-                2,
                 List.of(new RedisStatefulSet.Pod(KEPT_POD, 0, true), new RedisStatefulSet.Pod(REMOVED_POD, 1, false)));
         ScalePlan scale = new ScalePlanner(1, 1, Double.POSITIVE_INFINITY, view, Instant.EPOCH).plan(List.of(set));
         return scale.step()

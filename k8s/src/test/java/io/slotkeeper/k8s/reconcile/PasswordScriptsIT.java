@@ -1,4 +1,4 @@
-package io.slotkeeper.k8s.redis;
+package io.slotkeeper.k8s.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -46,7 +46,7 @@ class PasswordScriptsIT {
     @TempDir
     Path pod;
 
-    private final RespPasswordProbe logins = new RespPasswordProbe();
+    private final RedisServers logins = new RedisServers();
     private final List<Process> started = new ArrayList<>();
 
     @BeforeEach
@@ -176,7 +176,7 @@ class PasswordScriptsIT {
 
     private Process run(String script) throws IOException {
         Path file = pod.resolve(script);
-        try (InputStream in = PasswordProbe.class.getResourceAsStream("/io/slotkeeper/k8s/render/" + script)) {
+        try (InputStream in = RedisServers.class.getResourceAsStream("/io/slotkeeper/k8s/render/" + script)) {
             Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
         }
         ProcessBuilder builder = new ProcessBuilder("sh", file.toString())
