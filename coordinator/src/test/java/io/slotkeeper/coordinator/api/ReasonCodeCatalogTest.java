@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,8 @@ class ReasonCodeCatalogTest {
 
     private static final Pattern LITERAL = Pattern.compile("\"([A-Z][A-Z_]+[A-Z])\"");
     private static final Pattern HEADING = Pattern.compile("(?m)^### ([A-Z_]+)$");
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| <a id=\"([a-z_]+)\"></a>`([A-Z_]+)` \\|");
+    private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\|[^|]*");
+    private static final Pattern LISTED_CODE = Pattern.compile("(?:<a id=\"([a-z_]+)\"></a>)?`([A-Z_]+)`");
 
     /** Redis commands and replies, and other literals that only look like codes. */
     private static final Set<String> NOT_CODES =
@@ -84,32 +86,33 @@ class ReasonCodeCatalogTest {
         assertSameCodes("ReasonCodes", ReasonCodes.all(), codes);
     }
 
-    /** The dashboard finds the entry of a history code by its heading. */
+    /** The dashboard finds an entry by its heading, or by the first cell of its table row. */
     @Test
-    void guideHasOneHeadingForEachHistoryCode() throws IOException {
-        List<String> headings = HEADING.matcher(Files.readString(GUIDE))
-                .results()
-                .map(heading -> heading.group(1))
+    void guideHasOneEntryForEachCode() throws IOException {
+        Set<String> codes = names(PlanRefusal.values());
+        codes.addAll(literals(COORDINATOR));
+        // RefusalCodesTest checks that docs/protocol.md lists these.
+        codes.removeAll(names(RefusalCode.values(), ProblemCode.values()));
+        codes.addAll(NOT_IN_HISTORY);
+        codes.addAll(ReasonCodes.all());
+        List<String> documented = Stream.concat(headings(), listedCodes().map(code -> code.group(2)))
                 .toList();
 
-        assertThat(headings).doesNotHaveDuplicates();
-        assertSameCodes("the headings of " + GUIDE, Set.copyOf(headings), ReasonCodes.all());
+        assertThat(documented).doesNotHaveDuplicates();
+        assertSameCodes("the entries of " + GUIDE, Set.copyOf(documented), codes);
     }
 
+    /** Alerts link to the code in lower case. */
     @Test
-    void guideHasOneTableRowForEachOtherCode() throws IOException {
-        Set<String> codes = names(RefusalCode.values(), PlanRefusal.values(), ProblemCode.values());
-        codes.addAll(NOT_IN_HISTORY);
-        codes.addAll(literals(COORDINATOR));
-        codes.removeAll(ReasonCodes.all());
-        var rows = ROW.matcher(Files.readString(GUIDE)).results().toList();
+    void guideHasAnAnchorForEachHistoryCode() throws IOException {
+        Stream<String> anchored = listedCodes()
+                .filter(code -> code.group(2).toLowerCase(Locale.ROOT).equals(code.group(1)))
+                .map(code -> code.group(2));
 
-        assertThat(rows)
-                .allSatisfy(
-                        row -> assertThat(row.group(1)).isEqualTo(row.group(2).toLowerCase(Locale.ROOT)));
-        List<String> documented = rows.stream().map(row -> row.group(2)).toList();
-        assertThat(documented).doesNotHaveDuplicates();
-        assertSameCodes("the tables of " + GUIDE, Set.copyOf(documented), codes);
+        assertSameCodes(
+                "the anchors of " + GUIDE,
+                Set.copyOf(Stream.concat(headings(), anchored).toList()),
+                ReasonCodes.all());
     }
 
     @Test
@@ -129,6 +132,17 @@ class ReasonCodeCatalogTest {
         assertThat(ReasonCodes.severityOf("SHARD_LOST")).isEqualTo(Severity.CRITICAL);
         assertThat(ReasonCodes.severityOf("FROM_A_LATER_RELEASE")).isEqualTo(Severity.INFO);
         assertThat(ReasonCodes.isKnown("FROM_A_LATER_RELEASE")).isFalse();
+    }
+
+    private static Stream<String> headings() throws IOException {
+        return HEADING.matcher(Files.readString(GUIDE)).results().map(heading -> heading.group(1));
+    }
+
+    private static Stream<MatchResult> listedCodes() throws IOException {
+        return FIRST_CELL
+                .matcher(Files.readString(GUIDE))
+                .results()
+                .flatMap(cell -> LISTED_CODE.matcher(cell.group()).results());
     }
 
     private static void assertSameCodes(String place, Set<String> listed, Set<String> expected) {
