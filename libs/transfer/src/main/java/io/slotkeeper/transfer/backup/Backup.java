@@ -217,8 +217,7 @@ public final class Backup {
     /** Waits before the next attempt. Throws the failure if it is permanent or no attempts are left. */
     private void backOffOrThrow(IOException failure, int attempt, ShardMap.Shard shard)
             throws IOException, InterruptedException {
-        boolean permanent = failure instanceof RefusedByNodeException refused && refused.isAuthError();
-        if (permanent || attempt == MAX_ATTEMPTS) {
+        if (RefusedByNodeException.isAuthError(failure) || attempt == MAX_ATTEMPTS) {
             throw failure;
         }
         if (attempt == 1) {

@@ -59,7 +59,7 @@ final class GroupChecks {
         if (confirmedDatabases.contains(database)) {
             return;
         }
-        for (ShardNode replica : shard.nodes().subList(0, shard.nodes().size() - 1)) {
+        for (ShardNode replica : shard.replicas()) {
             try (NodeLink link = NodeLink.open(replica, access)) {
                 selectOn(link, database);
             } catch (RestoreFailure e) {

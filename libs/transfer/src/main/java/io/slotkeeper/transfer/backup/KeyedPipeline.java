@@ -96,11 +96,12 @@ public final class KeyedPipeline<T> implements Closeable {
             totalBytes += size;
             connection.link.send(words);
         } catch (IOException e) {
-            if (connection == null) {
-                throwIfPermanent(e);
-                listener.onLost(context, false, e);
-            } else {
+            if (connection != null) {
                 onLost(connection, e);
+            } else if (e instanceof RestoreFailure || RefusedByNodeException.isAuthError(e)) {
+                throw e;
+            } else {
+                listener.onLost(context, false, e);
             }
             return;
         }
@@ -109,13 +110,6 @@ public final class KeyedPipeline<T> implements Closeable {
         } else if (connection.sent.size() >= MAX_COMMANDS_IN_FLIGHT || connection.bytes >= MAX_BYTES_IN_FLIGHT) {
             // Read only half of the replies, so that the node stays busy meanwhile.
             read(connection, connection.sent.size() / 2);
-        }
-    }
-
-    private static void throwIfPermanent(IOException failure) throws IOException {
-        if (failure instanceof RestoreFailure
-                || (failure instanceof RefusedByNodeException refused && refused.isAuthError())) {
-            throw failure;
         }
     }
 

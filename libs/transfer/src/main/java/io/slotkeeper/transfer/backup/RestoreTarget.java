@@ -148,8 +148,8 @@ public final class RestoreTarget {
     private static boolean isPermanent(IOException failure) {
         return failure instanceof RestoreFailure
                 || failure instanceof SSLHandshakeException
-                || (failure instanceof RefusedByNodeException refused
-                        && (refused.isAuthError() || refused.isOutOfMemory()));
+                || RefusedByNodeException.isAuthError(failure)
+                || (failure instanceof RefusedByNodeException refused && refused.isOutOfMemory());
     }
 
     /** Opens a connection to the shard's current primary. */

@@ -2,7 +2,6 @@ package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.resp.ServerReply;
-import io.slotkeeper.transfer.node.HalfMovedSlots;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardMap;
@@ -49,7 +48,7 @@ final class ShardSnapshot implements Closeable {
         try (NodeLink primary = NodeLink.open(shard.primary(), access)) {
             requireNoHalfMovedSlots(primary);
             ServerReply primaryInfo = primary.require("INFO", "replication");
-            for (ShardNode replica : shard.nodes().subList(0, shard.nodes().size() - 1)) {
+            for (ShardNode replica : shard.replicas()) {
                 if (snapshot.tryUseReplica(replica, primaryInfo)) {
                     snapshot.fromReplica = true;
                     return snapshot;
@@ -61,7 +60,7 @@ final class ShardSnapshot implements Closeable {
     }
 
     private static void requireNoHalfMovedSlots(NodeLink primary) throws IOException {
-        HalfMovedSlots.requireNone(primary.node(), primary.ask("CLUSTER", "NODES"));
+        primary.node().requireNoHalfMovedSlots(primary.ask("CLUSTER", "NODES"));
     }
 
     /**

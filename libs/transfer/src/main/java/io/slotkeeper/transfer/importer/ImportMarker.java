@@ -207,7 +207,7 @@ public final class ImportMarker {
             ask("DEL", NAME);
             return true;
         } catch (IOException e) {
-            if (e instanceof RefusedByNodeException refused && refused.isAuthError()) {
+            if (RefusedByNodeException.isAuthError(e)) {
                 throw e;
             }
             return false;

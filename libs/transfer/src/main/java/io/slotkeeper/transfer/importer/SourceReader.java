@@ -5,7 +5,6 @@ import io.slotkeeper.resp.Keyspace;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.backup.RestoreFailure;
-import io.slotkeeper.transfer.node.HalfMovedSlots;
 import io.slotkeeper.transfer.node.KeyText;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
@@ -133,7 +132,7 @@ final class SourceReader implements Closeable {
                     + replication.infoField("master_host") + ":" + replication.infoField("master_port"));
         }
         if (node.clustered()) {
-            HalfMovedSlots.requireNone(node.address(), ask("CLUSTER", "NODES"));
+            node.address().requireNoHalfMovedSlots(ask("CLUSTER", "NODES"));
         }
     }
 
@@ -209,8 +208,7 @@ final class SourceReader implements Closeable {
                     throw e;
                 } catch (IOException e) {
                     close();
-                    boolean permanent = e instanceof RefusedByNodeException refused && refused.isAuthError();
-                    if (permanent || System.nanoTime() - deadline > 0) {
+                    if (RefusedByNodeException.isAuthError(e) || System.nanoTime() - deadline > 0) {
                         throw e;
                     }
                     retries.onFailure(e.getMessage());

@@ -3,12 +3,10 @@ package io.slotkeeper.transfer.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
-import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.core.map.ShardState;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,7 +138,7 @@ public final class DataScope {
      * ID stands for the data.
      */
     public Map<String, List<String>> identities(ShardMap map) {
-        JsonNode known = dataSets();
+        JsonNode known = Json.parse(client.get("/v1/data-sets"));
         String fallback = "coordinators-" + Json.text(known.path("clusterId"));
         return map.shards().stream().collect(Collectors.toMap(ShardMap.Shard::id, shard -> {
             List<String> streams = Json.elements(known.path("streams").path(shard.id()))
@@ -148,18 +146,6 @@ public final class DataScope {
                     .toList();
             return streams.isEmpty() ? List.of(fallback) : streams;
         }));
-    }
-
-    private JsonNode dataSets() {
-        try {
-            return Json.parse(client.get("/v1/data-sets"));
-        } catch (ProblemException e) {
-            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw e;
-            }
-            // Release 0.3 has only the ID.
-            return Json.parse(client.get("/v1/status"));
-        }
     }
 
     /** Returns the client for the coordinators. */

@@ -3,12 +3,20 @@ package io.slotkeeper.transfer.node;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.net.UnderscoreTrust;
 import io.slotkeeper.resp.RespClient;
+import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.resp.ServerReply;
+import io.slotkeeper.transfer.storage.Watchdog;
+import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -20,16 +28,12 @@ public final class NodeLink extends RespClient {
     private static final int REPLY_TIMEOUT_MILLIS = 60_000;
 
     private final ShardNode node;
-    private final WatchedSocket watch;
+    private final WatchedInput input;
 
-    private NodeLink(ShardNode node, Socket socket, Socket plain, WatchedSocket watch) throws IOException {
-        super(
-                socket,
-                watch.input(socket),
-                watch.output(new TimedOutput(socket.getOutputStream(), plain, REPLY_TIMEOUT_MILLIS)),
-                node.toString());
+    private NodeLink(ShardNode node, Socket socket, WatchedInput input, OutputStream output) {
+        super(socket, input, output, node.toString());
         this.node = node;
-        this.watch = watch;
+        this.input = input;
     }
 
     /**
@@ -46,10 +50,26 @@ public final class NodeLink extends RespClient {
             plain.setSoLinger(true, 0);
             plain.setSoTimeout(REPLY_TIMEOUT_MILLIS);
             plain.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_TIMEOUT_MILLIS);
-            WatchedSocket watch = new WatchedSocket(node, access.waits());
-            Socket socket = access.tls().isPresent() ? watch.handshake(() -> secured(access, node, plain)) : plain;
-            NodeLink link = new NodeLink(node, socket, plain, watch);
-            link.logIn(access.login());
+            Socket socket = access.tls().isPresent()
+                    ? await(access, node + " to complete the TLS handshake", () -> secured(access, node, plain))
+                    : plain;
+            WatchedInput input = new WatchedInput(socket.getInputStream(), access, node + " to respond");
+            OutputStream output =
+                    new FilterOutputStream(new TimedOutput(socket.getOutputStream(), plain, REPLY_TIMEOUT_MILLIS)) {
+                        @Override
+                        public void write(byte[] bytes, int offset, int length) throws IOException {
+                            await(access, input.subject, () -> {
+                                out.write(bytes, offset, length);
+                                return length;
+                            });
+                        }
+                    };
+            NodeLink link = new NodeLink(node, socket, input, output);
+            RedisAccess login = access.login();
+            if (login.password().isPresent()) {
+                link.requireSuccess("AUTH", link.login(login.user(), login.currentPassword()));
+            }
+            link.require("PING");
             return link;
         } catch (IOException | RuntimeException e) {
             plain.close();
@@ -84,18 +104,6 @@ public final class NodeLink extends RespClient {
         }
     }
 
-    private void logIn(RedisAccess login) throws IOException {
-        if (login.password().isPresent()) {
-            String password = login.currentPassword();
-            if (login.user().isPresent()) {
-                require("AUTH", login.user().get(), password);
-            } else {
-                require("AUTH", password);
-            }
-        }
-        require("PING");
-    }
-
     public ShardNode node() {
         return node;
     }
@@ -120,15 +128,67 @@ public final class NodeLink extends RespClient {
      * @throws RefusedByNodeException if the reply is an error
      */
     public ServerReply require(String... words) throws IOException {
-        ServerReply reply = ask(words);
+        return requireSuccess(words[0], call(words));
+    }
+
+    /** Returns the reply to a command, or throws a {@link RefusedByNodeException} if it is an error. */
+    public ServerReply requireSuccess(String command, ServerReply reply) throws RefusedByNodeException {
         if (reply.isError()) {
-            throw new RefusedByNodeException(node, words[0], reply);
+            throw new RefusedByNodeException(node, command, reply);
         }
         return reply;
     }
 
+    /** Sends a command at once, without waiting for a reply. */
+    public void tell(String... words) throws IOException {
+        send(Stream.of(words).map(RespWriter::bytes).toArray(byte[][]::new));
+        flush();
+    }
+
+    /** Runs the first commands on a new connection, and closes it if they fail. */
+    public NodeLink prepare(Setup setup) throws IOException {
+        try {
+            setup.run(this);
+            return this;
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** The first commands on a connection. */
+    public interface Setup {
+        void run(NodeLink link) throws IOException;
+    }
+
     /** Stops reporting reads as {@link Waits}, for a subscription that is silent while nothing changes. */
     public void expectIdleReads() {
-        watch.expectIdleReads();
+        input.idle = true;
+    }
+
+    /** Registers a blocking call as one of the {@link Waits}, and names its subject if it times out. */
+    private static <T> T await(NodeAccess access, String subject, Watchdog.Step<T> call) throws IOException {
+        try {
+            return access.waits().during(subject, call);
+        } catch (SocketTimeoutException e) {
+            throw (IOException) new SocketTimeoutException("timed out waiting for " + subject).initCause(e);
+        }
+    }
+
+    private static final class WatchedInput extends FilterInputStream {
+        private final NodeAccess access;
+        private final String subject;
+        private volatile boolean idle;
+
+        WatchedInput(InputStream in, NodeAccess access, String subject) {
+            super(in);
+            this.access = access;
+            this.subject = subject;
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            return idle ? in.read(bytes, offset, length) : await(access, subject, () -> in.read(bytes, offset, length));
+        }
     }
 }

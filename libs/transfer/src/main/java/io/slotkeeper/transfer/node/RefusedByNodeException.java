@@ -49,8 +49,9 @@ public final class RefusedByNodeException extends IOException {
         return code.equals("OOM");
     }
 
-    /** Returns whether the error is permanent, because only different credentials or permissions can fix it. */
-    public boolean isAuthError() {
-        return code.equals("NOPERM") || code.equals("NOAUTH") || code.equals("WRONGPASS");
+    /** Returns whether a failure is permanent, because only different credentials or permissions can fix it. */
+    public static boolean isAuthError(IOException failure) {
+        return failure instanceof RefusedByNodeException refused
+                && Set.of("NOPERM", "NOAUTH", "WRONGPASS").contains(refused.code);
     }
 }

@@ -25,7 +25,11 @@ public record ShardMap(long version, List<Shard> shards) {
     public record Shard(String id, long epoch, SlotSet slots, List<ShardNode> nodes) {
         /** Returns the primary. */
         public ShardNode primary() {
-            return nodes.get(nodes.size() - 1);
+            return nodes.getLast();
+        }
+
+        public List<ShardNode> replicas() {
+            return nodes.subList(0, nodes.size() - 1);
         }
 
         private static Shard of(JsonNode shard) {

@@ -31,11 +31,8 @@ final class TimedOutput extends OutputStream {
     }
 
     private static ScheduledThreadPoolExecutor timer() {
-        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, "write-timeouts");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().name("write-timeouts").daemon().factory());
         timer.setRemoveOnCancelPolicy(true);
         return timer;
     }

@@ -1,5 +1,7 @@
 package io.slotkeeper.transfer.node;
 
+import io.slotkeeper.transfer.storage.Watchdog.Step;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -13,11 +15,8 @@ import java.util.function.Consumer;
 
 /** Tracks what the threads of a transfer wait for, because a blocked thread cannot report that itself. Thread-safe. */
 public final class Waits {
-    private static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "waits");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("waits").daemon().factory());
 
     private final Set<Wait> active = ConcurrentHashMap.newKeySet();
 
@@ -71,6 +70,16 @@ public final class Waits {
         Wait wait = new Wait(subject);
         active.add(wait);
         return wait;
+    }
+
+    /** Runs a step as a wait for the subject. */
+    public <T> T during(String subject, Step<T> step) throws IOException {
+        Wait wait = begin(subject);
+        try {
+            return step.run();
+        } finally {
+            wait.end();
+        }
     }
 
     /** Reports, once per interval, the waits that have lasted at least that long. Cancel the result to stop. */

@@ -124,6 +124,6 @@ final class PayloadConverter {
 
     /** Clamps an expiry time to the range of Redis. Redis reads 0 as no TTL, while Valkey reads it as expired. */
     private static long inRedisRange(long expiresAt) {
-        return Math.max(1, Math.min(expiresAt, HashFields.LATEST_IN_REDIS));
+        return Math.clamp(expiresAt, 1, HashFields.LATEST_IN_REDIS);
     }
 }

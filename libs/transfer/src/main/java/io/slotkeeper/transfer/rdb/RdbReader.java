@@ -1,14 +1,18 @@
 package io.slotkeeper.transfer.rdb;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.apache.commons.compress.compressors.lz4.FramedLZ4CompressorInputStream;
 
 /**
  * Reads one RDB from start to end, and verifies its checksum at the end. It holds one value at a time, which needs
@@ -41,6 +45,9 @@ public final class RdbReader {
 
     private static final int EOF_MARKER_BYTES = 40;
     private static final Pattern EOF_MARKER = Pattern.compile("[0-9a-f]{" + EOF_MARKER_BYTES + "}");
+    private static final byte[] LZ4_RDB = {'V', 'C', 'S', 1, 1, 0, 1};
+    private static final int VERSION_INDEX = 3;
+    private static final int CODEC_INDEX = 4;
 
     private final RdbInput in;
     private final boolean payloads;
@@ -59,13 +66,33 @@ public final class RdbReader {
      * @throws RdbFormatException if the input is not an RDB
      */
     public RdbReader(InputStream rdb, boolean payloads) throws IOException {
-        this.in = new RdbInput(CompressedRdb.unwrap(rdb));
+        this.in = new RdbInput(unwrap(rdb));
         this.payloads = payloads;
         String magic = latin1(in.read(MAGIC));
         if (!magic.matches(MAGICS)) {
             throw new RdbFormatException("the data does not start with an RDB header");
         }
         this.version = Integer.parseInt(magic.replaceAll("[A-Z]", ""));
+    }
+
+    /**
+     * Returns the RDB in a file that Valkey 9.2 writes with {@code rdbcompression lz4}, and any other input unchanged. Such
+     * a file starts with {@code VCS} and one byte each for the version, the codec, a reserved field and the kind of stream.
+     * One LZ4 frame with the RDB follows.
+     */
+    private static InputStream unwrap(InputStream file) throws IOException {
+        PushbackInputStream in = new PushbackInputStream(file, LZ4_RDB.length);
+        byte[] envelope = in.readNBytes(LZ4_RDB.length);
+        if (Arrays.equals(envelope, LZ4_RDB)) {
+            return new FramedLZ4CompressorInputStream(new BufferedInputStream(in));
+        }
+        if (envelope.length == LZ4_RDB.length && latin1(envelope).startsWith("VCS")) {
+            throw new RdbFormatException(
+                    "the data is a compressed Valkey stream of version %d with codec %d, but only an RDB of version 1 with codec 1 (LZ4) is supported"
+                            .formatted(envelope[VERSION_INDEX], envelope[CODEC_INDEX]));
+        }
+        in.unread(envelope);
+        return in;
     }
 
     /** Returns the code of the function libraries that were read so far. */

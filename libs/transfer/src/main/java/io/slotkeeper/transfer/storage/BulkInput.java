@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** A stream that reads single bytes through its method for arrays. */
-abstract class BulkInput extends InputStream {
+public abstract class BulkInput extends InputStream {
     @Override
     public final int read() throws IOException {
         byte[] one = new byte[1];

@@ -13,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,20 +21,34 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A directory. Backups hold data and password hashes, so only the owner can read what this class creates. */
-public record LocalFolder(Path directory) implements Folder {
+/**
+ * A directory. Backups hold data and password hashes, so only the owner can read what this class creates. Every step is
+ * passed to the {@link Watchdog}, because a network file system can hang.
+ */
+public record LocalFolder(Path directory, Watchdog watchdog) implements Folder {
     /** A file is synced in steps of this size, so that no single sync takes long enough to look like a hang. */
     private static final long SYNC_BYTES = 1L << 30;
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalFolder.class);
 
+    private static final Watchdog UNSUPERVISED = new Watchdog(Duration.ZERO, message -> {});
+
+    /** Returns a folder whose steps have no timeout, such as one inside an archive. */
+    public LocalFolder(Path directory) {
+        this(directory, UNSUPERVISED);
+    }
+
     @Override
     public Folder child(String name) {
-        return new LocalFolder(directory.resolve(name));
+        return new LocalFolder(directory.resolve(name), watchdog);
     }
 
     @Override
     public Listing list() throws IOException {
+        return watchdog.call(this, this::readEntries);
+    }
+
+    private Listing readEntries() throws IOException {
         Listing listing = new Listing(new TreeMap<>(), new TreeSet<>());
         if (Files.notExists(directory)) {
             return listing;
@@ -62,7 +77,18 @@ public record LocalFolder(Path directory) implements Folder {
 
     @Override
     public InputStream read(String name) throws IOException {
-        return Files.newInputStream(directory.resolve(name));
+        InputStream in = watchdog.call(this, () -> Files.newInputStream(directory.resolve(name)));
+        return new BulkInput() {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                return watchdog.call(directory, () -> in.read(bytes, offset, length));
+            }
+
+            @Override
+            public void close() throws IOException {
+                watchdog.run(directory, in::close);
+            }
+        };
     }
 
     @Override
@@ -72,17 +98,19 @@ public record LocalFolder(Path directory) implements Folder {
             file.write(content);
             file.commit();
         }
-        Files.move(directory.resolve(partial), directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
-            entries.force(true);
-        }
+        watchdog.run(this, () -> {
+            Files.move(directory.resolve(partial), directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+            try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
+                entries.force(true);
+            }
+        });
     }
 
     @Override
     public Upload create(String name, long expectedBytes) throws IOException {
         // A new file, so that a writer that is still finishing an abandoned attempt cannot touch it.
         delete(name);
-        FileChannel file = openForWriting(name, StandardOpenOption.CREATE_NEW);
+        FileChannel file = watchdog.call(this, () -> openForWriting(name, StandardOpenOption.CREATE_NEW));
         return new Upload() {
             private long unsynced;
 
@@ -90,23 +118,23 @@ public record LocalFolder(Path directory) implements Folder {
             public void write(byte[] bytes, int offset, int length) throws IOException {
                 ByteBuffer remaining = ByteBuffer.wrap(bytes, offset, length);
                 while (remaining.hasRemaining()) {
-                    file.write(remaining);
+                    watchdog.call(directory, () -> file.write(remaining));
                 }
                 unsynced += length;
                 if (unsynced >= SYNC_BYTES) {
-                    file.force(false);
+                    watchdog.run(directory, () -> file.force(false));
                     unsynced = 0;
                 }
             }
 
             @Override
             public void commit() throws IOException {
-                file.force(true);
+                watchdog.run(directory, () -> file.force(true));
             }
 
             @Override
             public void close() throws IOException {
-                file.close();
+                watchdog.run(directory, file::close);
             }
         };
     }
@@ -126,7 +154,7 @@ public record LocalFolder(Path directory) implements Folder {
 
     @Override
     public void delete(String name) throws IOException {
-        Files.deleteIfExists(directory.resolve(name));
+        watchdog.call(this, () -> Files.deleteIfExists(directory.resolve(name)));
     }
 
     @Override
@@ -137,7 +165,7 @@ public record LocalFolder(Path directory) implements Folder {
     @Override
     public void removeIfEmpty() throws IOException {
         try {
-            Files.deleteIfExists(directory);
+            watchdog.call(this, () -> Files.deleteIfExists(directory));
         } catch (DirectoryNotEmptyException e) {
             LOG.debug("{} is kept because it has other contents", directory, e);
         }
@@ -146,6 +174,10 @@ public record LocalFolder(Path directory) implements Folder {
     /** Locks the marker. The operating system releases the lock when the process dies. */
     @Override
     public Claim claim(String marker) throws IOException {
+        return watchdog.call(this, () -> lock(marker));
+    }
+
+    private Claim lock(String marker) throws IOException {
         Files.createDirectories(directory);
         restrictToOwner();
         FileChannel file = openForWriting(marker, StandardOpenOption.CREATE);
@@ -156,14 +188,14 @@ public record LocalFolder(Path directory) implements Folder {
         return new Claim() {
             @Override
             public void requireHeld() throws IOException {
-                if (!Files.exists(directory.resolve(marker))) {
+                if (!watchdog.call(directory, () -> Files.exists(directory.resolve(marker)))) {
                     throw new IOException("another process has removed the files in " + directory);
                 }
             }
 
             @Override
             public void close() throws IOException {
-                file.close();
+                watchdog.run(directory, file::close);
             }
         };
     }
@@ -186,12 +218,14 @@ public record LocalFolder(Path directory) implements Folder {
 
     @Override
     public ClaimState claimState(String marker) throws IOException {
-        try (FileChannel file = FileChannel.open(directory.resolve(marker), StandardOpenOption.WRITE)) {
-            return tryLock(file);
-        } catch (NoSuchFileException e) {
-            // Its owner has completed the backup since the marker was listed.
-            return ClaimState.HELD;
-        }
+        return watchdog.call(this, () -> {
+            try (FileChannel file = FileChannel.open(directory.resolve(marker), StandardOpenOption.WRITE)) {
+                return tryLock(file);
+            } catch (NoSuchFileException e) {
+                // Its owner has completed the backup since the marker was listed.
+                return ClaimState.HELD;
+            }
+        });
     }
 
     /** Returns the state before the attempt. A lock that was acquired lasts until the channel is closed. */

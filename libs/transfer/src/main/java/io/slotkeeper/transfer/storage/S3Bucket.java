@@ -1,7 +1,6 @@
 package io.slotkeeper.transfer.storage;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -201,7 +199,11 @@ final class S3Bucket {
             }
             watchdog.notice("Retrying for up to "
                     + limit.minus(elapsed).plusMillis(999).toSeconds() + " s: " + last.getMessage() + ".");
-            sleep(pause);
+            try {
+                Thread.sleep(pause);
+            } catch (InterruptedException e) {
+                throw Watchdog.interrupted();
+            }
             try {
                 return step.run();
             } catch (S3Failure e) {
@@ -221,13 +223,5 @@ final class S3Bucket {
 
     private static Duration min(Duration first, Duration second) {
         return Collections.min(List.of(first, second));
-    }
-
-    private static void sleep(Duration pause) throws InterruptedIOException {
-        try {
-            TimeUnit.MILLISECONDS.sleep(pause.toMillis());
-        } catch (InterruptedException e) {
-            throw Watchdog.interrupted();
-        }
     }
 }

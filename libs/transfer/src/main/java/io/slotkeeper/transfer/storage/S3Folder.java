@@ -7,15 +7,18 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 
 /**
  * The objects below a prefix.
  *
- * @param prefix empty, or ending with a slash
+ * @param prefix empty or ending with a slash, except for {@link #entries}
  */
 record S3Folder(S3Bucket bucket, String prefix) implements Folder {
     private static final Logger LOG = LoggerFactory.getLogger(S3Folder.class);
@@ -27,11 +30,49 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
 
     @Override
     public Listing list() throws IOException {
-        Listing listing = S3Listing.of(bucket, prefix);
+        Listing listing = entries();
         // Web consoles and some servers list a folder as an entry with the name of the prefix.
         listing.files().remove("");
         listing.folders().remove("");
         return listing;
+    }
+
+    /** Returns the objects and folders that start with the prefix, up to the next slash, named without the prefix. */
+    Listing entries() throws IOException {
+        Listing listing = new Listing(new TreeMap<>(), new TreeSet<>());
+        try {
+            // The SDK's paginator would end silently at a truncated page without a token.
+            ListObjectsV2Response page = addPage(listing, null);
+            while (Boolean.TRUE.equals(page.isTruncated())) {
+                if (page.nextContinuationToken() == null) {
+                    throw new IOException("the storage returns only a part of the listing of " + bucket.url(prefix)
+                            + "; it must support ListObjectsV2");
+                }
+                page = addPage(listing, page.nextContinuationToken());
+            }
+        } catch (NoSuchFileException e) {
+            // Servers on a file system answer like this for a prefix without objects.
+            if (!listing.isEmpty()) {
+                throw e;
+            }
+        }
+        return listing;
+    }
+
+    private ListObjectsV2Response addPage(Listing listing, String token) throws IOException {
+        ListObjectsV2Response page = bucket.call(
+                "s3:ListBucket",
+                prefix,
+                s3 -> s3.listObjectsV2(list ->
+                        list.bucket(bucket.name()).prefix(prefix).delimiter("/").continuationToken(token)));
+        page.contents().stream()
+                .filter(object -> object.key().startsWith(prefix))
+                .forEach(object -> listing.files().put(relative(object.key()), object.size()));
+        page.commonPrefixes().stream()
+                .filter(folder -> folder.prefix().startsWith(prefix))
+                .forEach(folder ->
+                        listing.folders().add(relative(folder.prefix()).replace("/", "")));
+        return page;
     }
 
     private String relative(String key) {
@@ -47,7 +88,7 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
     public void write(String name, byte[] content) throws IOException {
         try (S3Part part = S3Part.inMemory(content.length, () -> {})) {
             part.append(content, 0, content.length);
-            new S3Writer(bucket, prefix + name).put(part);
+            new S3Upload(bucket, prefix + name, content.length).put(part);
         }
     }
 
@@ -91,7 +132,7 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
                                     .toList());
             for (MultipartUpload upload : uploads) {
                 if (upload.key().startsWith(prefix) && !relative(upload.key()).contains("/")) {
-                    S3Writer.abort(bucket, upload.key(), upload.uploadId());
+                    S3Upload.abort(bucket, upload.key(), upload.uploadId());
                 }
             }
         } catch (IOException e) {

@@ -2,12 +2,21 @@ package io.slotkeeper.transfer.storage;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
 /**
  * Streams one object as a multipart upload. Used by one thread.
@@ -24,30 +33,32 @@ final class S3Upload extends Folder.Upload {
     private static final int MAX_PARTS = 10_000;
 
     private static final long POLL_MILLIS = 100;
+    private static final Logger LOG = LoggerFactory.getLogger(S3Upload.class);
+    private static final String PUT = "s3:PutObject";
+    private static final String WRITER = "slotkeeper-writer";
 
     private final S3Bucket bucket;
-    private final S3Writer object;
+
     private final int partMib;
     private final Deque<Queued> queue = new ArrayDeque<>();
-    private final ExecutorService sender = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "upload");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService sender = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("upload").daemon().factory());
     private Optional<S3Part> current = Optional.empty();
     private boolean multipart;
+    private final String key;
+    private final Map<String, String> metadata =
+            Map.of(WRITER, UUID.randomUUID().toString());
+    private final List<CompletedPart> parts = new ArrayList<>();
+    private volatile Optional<String> uploadId = Optional.empty();
+    private final AtomicInteger storeAttempts = new AtomicInteger();
 
     private record Queued(S3Part part, Future<?> sent) {}
 
     S3Upload(S3Bucket bucket, String key, long expectedBytes) {
         this.bucket = bucket;
-        this.object = new S3Writer(bucket, key);
-        this.partMib = partMib(expectedBytes);
-    }
-
-    /** Returns the part size, which allows for an object of twice the expected size. All parts have the same size, as some servers require. */
-    static int partMib(long expectedBytes) {
-        return (int) Math.min(MAX_PART_MIB, Math.max(MIN_PART_MIB, 2 * expectedBytes / MAX_PARTS / MIB + 1));
+        this.key = key;
+        // The size allows for an object of twice the expected size. Some servers require parts of equal size.
+        this.partMib = Math.clamp(2 * expectedBytes / MAX_PARTS / MIB + 1, MIN_PART_MIB, MAX_PART_MIB);
     }
 
     @Override
@@ -102,7 +113,7 @@ final class S3Upload extends Folder.Upload {
         multipart = true;
         queue.add(new Queued(part, sender.submit(() -> {
             try (part) {
-                object.addPart(part);
+                addPart(part);
                 return part.size();
             }
         })));
@@ -128,7 +139,7 @@ final class S3Upload extends Folder.Upload {
     public void commit() throws IOException {
         if (!multipart) {
             try (S3Part whole = current.orElseGet(() -> S3Part.inMemory(0, () -> {}))) {
-                object.put(whole);
+                put(whole);
             }
             return;
         }
@@ -139,7 +150,7 @@ final class S3Upload extends Folder.Upload {
             Watchdog.resultOf(queue.getFirst().sent());
             queue.removeFirst();
         }
-        object.complete();
+        complete();
     }
 
     @Override
@@ -149,6 +160,111 @@ final class S3Upload extends Folder.Upload {
         current = Optional.empty();
         queue.forEach(queued -> queued.part().close());
         queue.clear();
-        object.abort();
+        abort();
+    }
+
+    /** Stores the whole object in one request. */
+    void put(S3Part content) throws IOException {
+        String md5 = content.md5();
+        store(() -> bucket.send(PUT, key, (s3, onProgress) -> {
+            storeAttempts.incrementAndGet();
+            return s3.putObject(
+                    put -> put.bucket(bucket.name())
+                            .key(key)
+                            .contentMD5(md5)
+                            .metadata(metadata)
+                            .serverSideEncryption(bucket.encryption())
+                            .ssekmsKeyId(bucket.encryptionKey()),
+                    content.body(onProgress));
+        }));
+    }
+
+    private void addPart(S3Part part) throws IOException {
+        if (uploadId.isEmpty()) {
+            uploadId = Optional.of(bucket.call(
+                            PUT,
+                            key,
+                            s3 -> s3.createMultipartUpload(create -> create.bucket(bucket.name())
+                                    .key(key)
+                                    .metadata(metadata)
+                                    .serverSideEncryption(bucket.encryption())
+                                    .ssekmsKeyId(bucket.encryptionKey())))
+                    .uploadId());
+        }
+        UploadPartRequest request = UploadPartRequest.builder()
+                .bucket(bucket.name())
+                .key(key)
+                .uploadId(uploadId.orElseThrow())
+                .partNumber(parts.size() + 1)
+                .contentMD5(part.md5())
+                .build();
+        String tag = bucket.send(PUT, key, (s3, onProgress) -> s3.uploadPart(request, part.body(onProgress)))
+                .eTag();
+        parts.add(CompletedPart.builder()
+                .partNumber(request.partNumber())
+                .eTag(tag)
+                .build());
+    }
+
+    /** Joins the parts into the object. */
+    private void complete() throws IOException {
+        String id = uploadId.orElseThrow();
+        store(() -> bucket.callPatiently(PUT, key, s3 -> {
+            storeAttempts.incrementAndGet();
+            return s3.completeMultipartUpload(complete -> complete.bucket(bucket.name())
+                    .key(key)
+                    .uploadId(id)
+                    .multipartUpload(upload -> upload.parts(parts)));
+        }));
+        uploadId = Optional.empty();
+    }
+
+    /**
+     * Sends the request that makes the object visible. If only the response was lost, the repeated request is refused: the
+     * upload no longer exists, or the bucket forbids overwriting.
+     */
+    private void store(Watchdog.Action request) throws IOException {
+        try {
+            request.run();
+        } catch (IOException e) {
+            if (storeAttempts.get() < 2 || !isStored()) {
+                throw e;
+            }
+        }
+    }
+
+    private boolean isStored() {
+        try {
+            return bucket.call(
+                            "s3:GetObject",
+                            key,
+                            s3 -> s3.headObject(
+                                    head -> head.bucket(bucket.name()).key(key)))
+                    .metadata()
+                    .containsValue(metadata.get(WRITER));
+        } catch (IOException e) {
+            LOG.debug("Cannot tell whether {} was stored", bucket.url(key), e);
+            return false;
+        }
+    }
+
+    /** Frees the parts of an upload that was not completed. */
+    private void abort() {
+        try {
+            if (uploadId.isPresent()) {
+                abort(bucket, key, uploadId.get());
+            }
+        } catch (IOException e) {
+            LOG.debug("The incomplete upload of {} remains until the folder is cleaned up", bucket.url(key), e);
+        }
+        uploadId = Optional.empty();
+    }
+
+    static void abort(S3Bucket bucket, String key, String uploadId) throws IOException {
+        bucket.cleanUp(
+                "s3:AbortMultipartUpload",
+                key,
+                s3 -> s3.abortMultipartUpload(
+                        abort -> abort.bucket(bucket.name()).key(key).uploadId(uploadId)));
     }
 }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How to reach the storage.
@@ -32,6 +33,14 @@ public record StorageOptions(
                 Optional.empty(),
                 Duration.ofMinutes(5),
                 Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    /** Returns the first of these variables that is set. Values from files often end with a line break. */
+    Optional<String> variable(String... names) {
+        return Stream.of(names)
+                .map(name -> environment.getOrDefault(name, "").strip())
+                .filter(value -> !value.isEmpty())
+                .findFirst();
     }
 
     /** Leaves out the environment, which holds secrets. */

@@ -1,7 +1,6 @@
 package io.slotkeeper.transfer.storage;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -109,21 +108,6 @@ public final class Watchdog {
         }
     }
 
-    /** Watches each read of a stream. */
-    InputStream watch(Object subject, InputStream in) {
-        return new BulkInput() {
-            @Override
-            public int read(byte[] bytes, int offset, int length) throws IOException {
-                return call(subject, () -> in.read(bytes, offset, length));
-            }
-
-            @Override
-            public void close() throws IOException {
-                run(subject, in::close);
-            }
-        };
-    }
-
     Wait begin(Object subject) {
         Wait wait = new Wait(subject.toString());
         waits.add(wait);
@@ -150,9 +134,7 @@ public final class Watchdog {
     /** Starts a step on a thread that does not keep the process alive. */
     static <T> Future<T> start(Step<T> step) {
         FutureTask<T> task = new FutureTask<>(step::run);
-        Thread thread = new Thread(task, "storage");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("storage").daemon().start(task);
         return task;
     }
 
@@ -176,13 +158,11 @@ public final class Watchdog {
         } catch (InterruptedException e) {
             throw interrupted();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof IOException failure) {
-                throw failure;
+            switch (e.getCause()) {
+                case IOException failure -> throw failure;
+                case Error error -> throw error;
+                default -> throw (RuntimeException) e.getCause();
             }
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw (RuntimeException) e.getCause();
         }
     }
 
