@@ -148,7 +148,7 @@ class GroupTransferIT {
         try (Storage storage = new Storage(StorageOptions.of(Map.of()), message -> {});
                 BackupOpener opener = new BackupOpener(storage, InputStream.nullInputStream(), series -> {})) {
             return new Restore(coordinator.select("new"), OPEN, options, messages::add)
-                    .run(opener.open(List.of(backup.toString())));
+                    .run(opener.open(List.of(backup.toString()), Optional::empty));
         }
     }
 

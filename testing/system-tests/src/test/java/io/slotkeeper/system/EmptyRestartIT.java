@@ -15,10 +15,12 @@ import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.WriteLoad;
 import io.slotkeeper.transfer.backup.KeyLossDetector;
 import io.slotkeeper.transfer.backup.RestoreTarget;
+import io.slotkeeper.transfer.node.DataScope;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
@@ -179,7 +181,7 @@ class EmptyRestartIT implements PrintLogs.Source {
     private KeyLossDetector restoreLossDetector() throws IOException {
         CoordinatorClient client =
                 new CoordinatorClient(List.of(URI.create(cluster.rest().base())));
-        return new KeyLossDetector(new RestoreTarget(client, cluster.nodeAccess()));
+        return new KeyLossDetector(new RestoreTarget(DataScope.select(client, Optional.empty()), cluster.nodeAccess()));
     }
 
     /** By default Redis saves an RDB periodically, and restarts from the last one. */

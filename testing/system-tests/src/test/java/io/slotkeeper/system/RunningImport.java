@@ -9,6 +9,7 @@ import io.slotkeeper.transfer.importer.Import;
 import io.slotkeeper.transfer.importer.ImportOptions;
 import io.slotkeeper.transfer.importer.ImportPlan;
 import io.slotkeeper.transfer.importer.SourceAddress;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.NodeAccess;
 import java.io.IOException;
 import java.net.URI;
@@ -37,7 +38,11 @@ final class RunningImport implements AutoCloseable {
                         buffer,
                         messages::add),
                 new RestoreTarget(
-                        new CoordinatorClient(List.of(URI.create(cluster.rest().base()))), cluster.nodeAccess()));
+                        DataScope.select(
+                                new CoordinatorClient(
+                                        List.of(URI.create(cluster.rest().base()))),
+                                Optional.empty()),
+                        cluster.nodeAccess()));
         thread = new Thread(() -> {
             try {
                 messages.add("Succeeded: " + running.run(plan));

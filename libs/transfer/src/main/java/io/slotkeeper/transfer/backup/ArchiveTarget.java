@@ -37,7 +37,7 @@ public final class ArchiveTarget implements BackupTarget {
 
     /** Returns the size of one entry. The shards share a fixed amount of buffer memory. */
     static int partBytes(int shardCount) {
-        return Math.max(MIN_PART_BYTES, Math.min(MAX_PART_BYTES, TOTAL_BUFFER_BYTES / shardCount));
+        return Math.clamp(TOTAL_BUFFER_BYTES / shardCount, MIN_PART_BYTES, MAX_PART_BYTES);
     }
 
     @Override

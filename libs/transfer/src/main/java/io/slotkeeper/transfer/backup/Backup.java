@@ -1,6 +1,5 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.transfer.node.DataScope;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,25 +44,21 @@ public final class Backup {
 
     private final DataScope data;
     private final NodeAccess access;
-    private final Throttle throttle;
+    private final long bytesPerSecond;
     private final Consumer<String> listener;
     private final AtomicLong receivedBytes = new AtomicLong();
     private final AtomicLong reportedBytes = new AtomicLong();
     private final AtomicInteger completedShards = new AtomicInteger();
+    private long nextFreeNanos = System.nanoTime();
 
     /** A complete backup. */
     public record Result(Manifest manifest, BackupContents contents) {}
 
-    private record SavedRdb(Manifest.Dump entry, RdbSummary contents) {}
+    private record SavedRdb(ShardSnapshot snapshot, List<String> files, RdbSummary contents) {}
 
     /** Slots have changed their owner since the snapshots started, so the combined RDBs would lack keys. */
     private static final class SlotsMovedException extends IOException {
         private static final long serialVersionUID = 1L;
-    }
-
-    /** Creates a backup of the cluster, or of the only group. */
-    public Backup(CoordinatorClient client, NodeAccess access, long bytesPerSecond, Consumer<String> listener) {
-        this(DataScope.select(client, Optional.empty()), access, bytesPerSecond, listener);
     }
 
     /**
@@ -76,7 +70,7 @@ public final class Backup {
     public Backup(DataScope data, NodeAccess access, long bytesPerSecond, Consumer<String> listener) {
         this.data = data;
         this.access = access;
-        this.throttle = new Throttle(bytesPerSecond);
+        this.bytesPerSecond = bytesPerSecond;
         this.listener = listener;
     }
 
@@ -122,22 +116,16 @@ public final class Backup {
         Map<String, List<String>> identities = data.identities(map);
         Queue<ShardSnapshot> openSnapshots = new ConcurrentLinkedQueue<>();
         try {
-            List<ShardSnapshot> prepared = workers.runAll(map.shards().stream()
-                    .<Callable<ShardSnapshot>>map(shard -> () -> prepare(shard, openSnapshots))
-                    .toList());
+            List<ShardSnapshot> prepared = workers.runAll(map.shards(), shard -> prepare(shard, openSnapshots));
             Instant startTime = Instant.now();
-            List<ShardSnapshot> started = workers.runAll(prepared.stream()
-                    .<Callable<ShardSnapshot>>map(snapshot -> () -> start(snapshot, openSnapshots))
-                    .toList());
+            List<ShardSnapshot> started = workers.runAll(prepared, snapshot -> start(snapshot, openSnapshots));
             requireSameOwners(map);
             listener.accept(
                     data.isGroup()
                             ? "The snapshot of " + data + " has started on " + started.get(0) + "."
                             : "All " + started.size() + " shards have started their snapshots, at slot map version "
                                     + map.version() + ".");
-            List<SavedRdb> saved = workers.runAll(started.stream()
-                    .<Callable<SavedRdb>>map(snapshot -> () -> copy(snapshot, map, openSnapshots, target))
-                    .toList());
+            List<SavedRdb> saved = workers.runAll(started, snapshot -> copy(snapshot, map, openSnapshots, target));
             SavedDeclarations declared = data.isManaged() ? declarations(map) : SavedDeclarations.NONE;
             List<String> indexes = started.stream()
                     .flatMap(snapshot -> snapshot.indexes().stream())
@@ -150,8 +138,7 @@ public final class Backup {
                     text(startTime),
                     text(Instant.now()),
                     saved.stream()
-                            .map(SavedRdb::entry)
-                            .map(dump -> dump.withIdentity(identities.get(dump.shard())))
+                            .map(rdb -> rdb.snapshot().describe(rdb.files(), rdb.contents(), identities))
                             .toList(),
                     declared,
                     indexes.isEmpty() ? null : indexes);
@@ -255,7 +242,9 @@ public final class Backup {
                 BackupTarget.Rdb file = target.begin(shard, shardCount, snapshot.usedMemory())) {
             InputStream rdb = snapshot.open(count -> {
                 receivedBytes.addAndGet(count);
-                throttle.acquire(count);
+                if (bytesPerSecond > 0) {
+                    TimeUnit.NANOSECONDS.sleep(reserve(count));
+                }
             });
             Selection owned = new Selection(snapshot.shard().slots(), Optional.empty(), data.isGroup());
             RdbSummary contents =
@@ -264,12 +253,20 @@ public final class Backup {
             snapshot.close();
             List<String> files = file.commit();
             completedShards.incrementAndGet();
-            return new SavedRdb(snapshot.describe(files, contents), contents);
+            return new SavedRdb(snapshot, files, contents);
         } catch (RdbFormatException e) {
             throw new IOException(
                     "the RDB of " + data.describe(snapshot.shard()) + " from " + snapshot
                             + " cannot be parsed, so it could not be restored: " + e.getMessage(),
                     e);
         }
+    }
+
+    /** Returns how many nanoseconds these bytes must wait, so that all threads together keep to the rate limit. */
+    private synchronized long reserve(int bytes) {
+        long now = System.nanoTime();
+        long wait = Math.max(0, nextFreeNanos - now);
+        nextFreeNanos = now + wait + (long) (bytes * 1e9 / bytesPerSecond);
+        return wait;
     }
 }

@@ -5,18 +5,8 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The totals of all RDBs of a backup. */
-public final class BackupContents {
-    private final List<RdbSummary> rdbs;
-
-    BackupContents(List<RdbSummary> rdbs) {
-        this.rdbs = List.copyOf(rdbs);
-    }
-
-    /** Returns the RDBs in the order of the manifest. */
-    List<RdbSummary> rdbs() {
-        return rdbs;
-    }
+/** The totals of all RDBs of a backup, which are in the order of the manifest. */
+public record BackupContents(List<RdbSummary> rdbs) {
 
     /** Returns the number of selected keys that have not expired. */
     public long keys() {
@@ -62,7 +52,7 @@ public final class BackupContents {
 
     /** Returns an ID that identifies the data, regardless of where it is stored. */
     String id() {
-        MessageDigest digest = MeasuredInput.sha256Digest();
+        MessageDigest digest = RdbSummary.sha256Digest();
         rdbs.stream()
                 .map(RdbSummary::sha256)
                 .sorted()

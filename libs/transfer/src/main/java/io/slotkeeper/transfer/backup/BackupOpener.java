@@ -9,6 +9,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -21,8 +22,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipException;
 
 /**
@@ -35,25 +39,18 @@ public final class BackupOpener implements Closeable {
 
     private final Storage storage;
     private final InputStream standardInput;
-    private final Choice choice;
+    private final Consumer<Catalog> choice;
     private final Deque<Closeable> resources = new ArrayDeque<>();
 
-    /** Learns which backup of a series is about to be opened. */
-    public interface Choice {
-        /** Called with the series, whose newest backup is used. It may throw to refuse that. */
-        void onNewestOf(Catalog series);
-    }
-
-    /** Piped input is copied to the storage's buffer directory, because a restore reads its input twice. */
-    public BackupOpener(Storage storage, InputStream standardInput, Choice choice) {
+    /**
+     * Piped input is copied to the storage's buffer directory, because a restore reads its input twice.
+     *
+     * @param choice receives a series before its newest backup is opened, and may throw to refuse that
+     */
+    public BackupOpener(Storage storage, InputStream standardInput, Consumer<Catalog> choice) {
         this.storage = storage;
         this.standardInput = standardInput;
         this.choice = choice;
-    }
-
-    /** Like {@link #open(List, Supplier)}, for a cluster. */
-    public BackupSource open(List<String> locations) throws IOException {
-        return open(locations, Optional::empty);
     }
 
     /**
@@ -177,7 +174,7 @@ public final class BackupOpener implements Closeable {
         Catalog catalog = series.catalog(DropRule.DEFAULT);
         Optional<Folder> newest =
                 catalog.entries().stream().map(entry -> entry.backup().folder()).findFirst();
-        newest.ifPresent(found -> choice.onNewestOf(catalog));
+        newest.ifPresent(found -> choice.accept(catalog));
         return newest;
     }
 
@@ -241,6 +238,35 @@ public final class BackupOpener implements Closeable {
     public void close() throws IOException {
         while (!resources.isEmpty()) {
             resources.pop().close();
+        }
+    }
+
+    /** The type of a file, detected from its first bytes. */
+    private enum FileKind {
+        RDB("(REDIS[0-9]{4}|VALKEY[0-9]{3}).*"),
+        ZIP("PK\\x03\\x04.*"),
+        /** Commands, a timestamp annotation, or the manifest of a multi-part AOF. */
+        AOF("(\\*[0-9]+\r\n|#TS:|file \\S+ seq ).*"),
+        /** gzip, zstd, xz or bzip2. */
+        COMPRESSED("(\\x1f\\x8b|\\x28\\xb5\\x2f\\xfd|\\xfd7zXZ|BZh).*"),
+        OTHER(".*");
+
+        private static final int HEAD_BYTES = 300;
+
+        private final Pattern head;
+
+        FileKind(String head) {
+            this.head = Pattern.compile(head, Pattern.DOTALL);
+        }
+
+        static FileKind of(Storage.StoredFile file) throws IOException {
+            try (InputStream in = file.open()) {
+                String head = new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
+                return Stream.of(values())
+                        .filter(kind -> kind.head.matcher(head).matches())
+                        .findFirst()
+                        .orElse(OTHER);
+            }
         }
     }
 }

@@ -17,7 +17,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -114,9 +113,8 @@ public record BackupSeries(Folder folder, Optional<String> group) {
     /** Reads the manifests of all complete backups. */
     public Catalog catalog(DropRule rule) throws IOException {
         try (ShardWorkers workers = new ShardWorkers(PARALLEL_READS, () -> {})) {
-            List<Optional<StoredBackup>> found = workers.runAll(namesNewestFirst().stream()
-                    .<Callable<Optional<StoredBackup>>>map(name -> () -> StoredBackup.read(name, folder.child(name)))
-                    .toList());
+            List<Optional<StoredBackup>> found =
+                    workers.runAll(namesNewestFirst(), name -> StoredBackup.read(name, folder.child(name)));
             return new Catalog(found.stream().flatMap(Optional::stream).toList(), rule);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

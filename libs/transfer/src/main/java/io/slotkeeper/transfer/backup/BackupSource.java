@@ -2,39 +2,57 @@ package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.transfer.rdb.AofException;
+import io.slotkeeper.transfer.storage.BulkInput;
 import io.slotkeeper.transfer.storage.Folder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /** An opened backup, or a set of RDB files. {@link BackupOpener} creates it. Several threads may read it at once. */
-public final class BackupSource {
+public record BackupSource(String location, Manifest manifest, Function<Manifest.Dump, Folder> folders) {
     static final String AOF_ADVICE =
             "`restore` does not replay AOFs. Start a server on a copy of the AOF, then run `slotkeeper import` against that"
                     + " server, or restore the file that `redis-cli --rdb` fetches from it";
 
-    private final String location;
-    private final Manifest manifest;
-    private final Function<Manifest.Dump, Folder> folders;
-
-    BackupSource(String location, Manifest manifest, Function<Manifest.Dump, Folder> folders) {
-        this.location = location;
-        this.manifest = manifest;
-        this.folders = folders;
-    }
-
-    public Manifest manifest() {
-        return manifest;
-    }
-
-    /** Opens an RDB, however many files it consists of. */
+    /** Opens an RDB, however many files it consists of. Each file is opened only when it is needed. */
     InputStream open(Manifest.Dump dump) {
-        return new ConcatenatedFiles(folders.apply(dump), dump.files());
+        Iterator<String> names = dump.files().iterator();
+        return new BulkInput() {
+            private InputStream current = nullInputStream();
+
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                int count = current.read(bytes, offset, length);
+                while (count < 0 && names.hasNext()) {
+                    current.close();
+                    current = open(folders.apply(dump), names.next());
+                    count = current.read(bytes, offset, length);
+                }
+                return count;
+            }
+
+            @Override
+            public void close() throws IOException {
+                current.close();
+            }
+        };
+    }
+
+    private static InputStream open(Folder folder, String name) throws IOException {
+        if (name.contains("/") || name.equals("..")) {
+            throw new IOException("the manifest names the file '" + name + "', which is outside the backup");
+        }
+        try {
+            return folder.read(name);
+        } catch (NoSuchFileException e) {
+            throw new IOException("the file " + name + " is missing", e);
+        }
     }
 
     /** Parses an RDB and compares it with the manifest. */
@@ -60,9 +78,8 @@ public final class BackupSource {
     /** Parses all RDBs in parallel. The visitor is called from several threads. */
     BackupContents inspect(ShardWorkers workers, Selection selection, long nowMillis, RdbSummary.KeyVisitor visitor)
             throws IOException, InterruptedException {
-        return new BackupContents(workers.runAll(manifest.dumps().stream()
-                .<Callable<RdbSummary>>map(dump -> () -> inspect(dump, selection, nowMillis, visitor))
-                .toList()));
+        return new BackupContents(
+                workers.runAll(manifest.dumps(), dump -> inspect(dump, selection, nowMillis, visitor)));
     }
 
     /**

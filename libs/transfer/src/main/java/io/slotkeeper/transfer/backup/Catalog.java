@@ -85,7 +85,7 @@ public final class Catalog {
     }
 
     private static String label(Manifest manifest) {
-        MessageDigest digest = MeasuredInput.sha256Digest();
+        MessageDigest digest = RdbSummary.sha256Digest();
         for (Manifest.Dump dump : manifest.dumps()) {
             digest.update(
                     dump.dataNames().stream().findFirst().orElse(dump.sha256()).getBytes(StandardCharsets.UTF_8));

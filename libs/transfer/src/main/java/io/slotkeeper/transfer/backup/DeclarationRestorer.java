@@ -111,11 +111,6 @@ record DeclarationRestorer(DataScope data, Optional<String> group, Consumer<Stri
         return problems;
     }
 
-    /** Returns, for example, {@code setting 'maxclients', user 'app'}. */
-    static String names(SavedDeclarations declarations) {
-        return names(items(declarations));
-    }
-
     private static String names(List<Item> items) {
         return items.stream().map(Item::toString).collect(Collectors.joining(", "));
     }

@@ -1,29 +1,30 @@
 package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.ShardNode;
 import io.slotkeeper.transfer.rdb.RdbKey;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Writes keys to the primaries that own their slots. If a node rejects a key because the slot has moved or the shard
  * has a new primary, the key is sent again to the new owner. Used by one thread.
  */
 final class KeyWriter implements RestoreInput.Sink, KeyedPipeline.Listener<KeyWriter.PendingKey> {
-    private static final byte[] RESTORE = "RESTORE".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] ABSTTL = "ABSTTL".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] REPLACE = "REPLACE".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] RESTORE = RespWriter.bytes("RESTORE");
+    private static final byte[] ABSTTL = RespWriter.bytes("ABSTTL");
+    private static final byte[] REPLACE = RespWriter.bytes("REPLACE");
     private static final long RETRY_DELAY_MILLIS = 100;
     private static final long RETRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final RestoreTarget target;
     private final SlotSet replaceSlots;
-    private final RestoreCount count;
+    private final Count count;
     private final KeyedPipeline<PendingKey> pipeline;
     private List<PendingKey> retries = new ArrayList<>();
     private String lastError = "";
@@ -35,10 +36,21 @@ final class KeyWriter implements RestoreInput.Sink, KeyedPipeline.Listener<KeyWr
      */
     record PendingKey(RdbKey key, boolean maybeWritten) {}
 
+    /** Counts the outcomes of the keys that were sent. Thread-safe. */
+    static final class Count {
+        final LongAdder restored = new LongAdder();
+        /** Keys that already existed and stay unchanged. */
+        final LongAdder present = new LongAdder();
+        /** Keys whose TTL had passed. */
+        final LongAdder expired = new LongAdder();
+        /** Keys whose values the server rejected. */
+        final KeySample unreadable = new KeySample();
+    }
+
     /**
      * @param replaceSlots the slots in which existing keys are overwritten; existing keys in other slots stay unchanged
      */
-    KeyWriter(RestoreTarget target, SlotSet replaceSlots, RestoreCount count) {
+    KeyWriter(RestoreTarget target, SlotSet replaceSlots, Count count) {
         this.target = target;
         this.replaceSlots = replaceSlots;
         this.count = count;
@@ -68,7 +80,7 @@ final class KeyWriter implements RestoreInput.Sink, KeyedPipeline.Listener<KeyWr
         RdbKey key = next.key();
         byte[] payload = target.dialect().adapt(key.payload());
         target.requireWithinBulkLimit(key.name(), payload.length);
-        byte[] expires = Long.toString(key.expiresAtMillis()).getBytes(StandardCharsets.US_ASCII);
+        byte[] expires = RespWriter.bytes(Long.toString(key.expiresAtMillis()));
         long size = (long) key.name().length + payload.length;
         if (replaceSlots.contains(key.slot())) {
             pipeline.send(

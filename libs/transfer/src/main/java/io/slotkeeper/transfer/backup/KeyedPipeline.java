@@ -47,7 +47,7 @@ public final class KeyedPipeline<T> implements Closeable {
          *
          * @param sent whether the node may have executed the command
          */
-        void onLost(T context, boolean sent, IOException cause);
+        default void onLost(T context, boolean sent, IOException cause) {}
     }
 
     private record Command<T>(T context, long size) {}

@@ -100,10 +100,6 @@ public record Manifest(
                     identity);
         }
 
-        Dump withIdentity(List<String> names) {
-            return new Dump(shard, slots, files, bytes, sha256, node, role, server, history, offset, keys, names);
-        }
-
         /** Returns all names of the data. Without a recorded identity, that is only the replication stream of the snapshot. */
         List<String> dataNames() {
             return Stream.concat(

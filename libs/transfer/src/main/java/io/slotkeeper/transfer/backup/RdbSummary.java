@@ -4,12 +4,16 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.transfer.rdb.RdbFormatException;
 import io.slotkeeper.transfer.rdb.RdbKey;
 import io.slotkeeper.transfer.rdb.RdbReader;
+import io.slotkeeper.transfer.storage.BulkInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,28 +21,33 @@ import java.util.Set;
 /**
  * A summary of the contents of an RDB. Backup, verification and restore all parse RDBs with this class, so they agree
  * on what is readable.
+ *
+ * @param keys the number of selected keys that have not expired
+ * @param slots the slots of those keys
+ * @param databases the databases of those keys
+ * @param expired the number of selected keys that have expired
+ * @param otherDatabases the number of keys in databases other than 0
+ * @param largestValue the size of the largest key in the RDB, in bytes
+ * @param libraries the code of the function libraries
  */
-final class RdbSummary {
+record RdbSummary(
+        long keys,
+        SlotSet slots,
+        Set<Integer> databases,
+        long expired,
+        long otherDatabases,
+        long largestValue,
+        Set<TransferMarker> markers,
+        long bytes,
+        String sha256,
+        boolean isAofBase,
+        List<byte[]> libraries) {
     /** Receives the keys that are selected and have not expired. They carry no payload. */
     interface KeyVisitor {
         KeyVisitor NONE = key -> {};
 
         void visit(RdbKey key) throws IOException;
     }
-
-    private final BitSet slots = new BitSet();
-    private final Set<TransferMarker> markers = EnumSet.noneOf(TransferMarker.class);
-    private final Set<Integer> databases = new HashSet<>();
-    private long keys;
-    private long expired;
-    private long otherDatabases;
-    private long largestValue;
-    private long bytes;
-    private String sha256 = "";
-    private boolean aofBase;
-    private List<byte[]> libraries = List.of();
-
-    private RdbSummary() {}
 
     /**
      * Parses an RDB to its end.
@@ -49,89 +58,80 @@ final class RdbSummary {
      */
     static RdbSummary of(InputStream rdb, OutputStream copy, Selection selection, long nowMillis, KeyVisitor visitor)
             throws IOException {
-        RdbSummary found = new RdbSummary();
         MeasuredInput measured = new MeasuredInput(rdb, copy);
         RdbReader reader = new RdbReader(measured, false);
+        BitSet slots = new BitSet();
+        Set<TransferMarker> markers = EnumSet.noneOf(TransferMarker.class);
+        Set<Integer> databases = new HashSet<>();
+        long keys = 0;
+        long expired = 0;
+        long otherDatabases = 0;
+        long largestValue = 0;
         for (Optional<RdbKey> next = reader.next(); next.isPresent(); next = reader.next()) {
-            found.add(next.get(), selection, nowMillis, visitor);
-        }
-        reader.requireEndOfFile();
-        found.bytes = measured.bytes();
-        found.sha256 = measured.sha256();
-        found.aofBase = reader.isAofBase();
-        found.libraries = reader.libraries();
-        return found;
-    }
-
-    private void add(RdbKey key, Selection selection, long nowMillis, KeyVisitor visitor) throws IOException {
-        // Skipped keys count here too, because a restore also reads their values into memory.
-        largestValue = Math.max(largestValue, key.size());
-        Optional<TransferMarker> marker = TransferMarker.of(key);
-        if (key.database() != 0) {
-            otherDatabases++;
-        }
-        if (marker.isPresent()) {
-            markers.add(marker.get());
-        } else if (selection.includes(key)) {
-            if (key.isExpiredAt(nowMillis)) {
-                expired++;
-            } else {
-                keys++;
-                slots.set(key.slot());
-                databases.add(key.database());
-                visitor.visit(key);
+            RdbKey key = next.get();
+            // Skipped keys count here too, because a restore also reads their values into memory.
+            largestValue = Math.max(largestValue, key.size());
+            if (key.database() != 0) {
+                otherDatabases++;
+            }
+            Optional<TransferMarker> marker = TransferMarker.of(key);
+            if (marker.isPresent()) {
+                markers.add(marker.get());
+            } else if (selection.includes(key)) {
+                if (key.isExpiredAt(nowMillis)) {
+                    expired++;
+                } else {
+                    keys++;
+                    slots.set(key.slot());
+                    databases.add(key.database());
+                    visitor.visit(key);
+                }
             }
         }
+        reader.requireEndOfFile();
+        return new RdbSummary(
+                keys,
+                SlotSet.ofSlots(slots.stream()),
+                databases,
+                expired,
+                otherDatabases,
+                largestValue,
+                markers,
+                measured.bytes,
+                HexFormat.of().formatHex(measured.digest.digest()),
+                reader.isAofBase(),
+                reader.libraries());
     }
 
-    /** Returns the number of selected keys that have not expired. */
-    long keys() {
-        return keys;
+    static MessageDigest sha256Digest() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime has SHA-256", e);
+        }
     }
 
-    /** Returns the slots of the selected keys that have not expired. */
-    SlotSet slots() {
-        return SlotSet.ofSlots(slots.stream());
-    }
+    /** Counts the bytes that are read, computes their SHA-256 and copies them to another stream. */
+    private static final class MeasuredInput extends BulkInput {
+        private final InputStream in;
+        private final OutputStream copy;
+        private final MessageDigest digest = sha256Digest();
+        private long bytes;
 
-    /** Returns the databases of the selected keys that have not expired. */
-    Set<Integer> databases() {
-        return databases;
-    }
+        MeasuredInput(InputStream in, OutputStream copy) {
+            this.in = in;
+            this.copy = copy;
+        }
 
-    /** Returns the number of selected keys that have expired. */
-    long expired() {
-        return expired;
-    }
-
-    /** Returns the number of keys in databases other than 0. */
-    long otherDatabases() {
-        return otherDatabases;
-    }
-
-    /** Returns the size of the largest key in the RDB, in bytes. */
-    long largestValue() {
-        return largestValue;
-    }
-
-    Set<TransferMarker> markers() {
-        return markers;
-    }
-
-    long bytes() {
-        return bytes;
-    }
-
-    String sha256() {
-        return sha256;
-    }
-
-    boolean isAofBase() {
-        return aofBase;
-    }
-
-    /** Returns the code of the function libraries. */
-    List<byte[]> libraries() {
-        return libraries;
+        @Override
+        public int read(byte[] data, int offset, int length) throws IOException {
+            int count = in.read(data, offset, length);
+            if (count > 0) {
+                copy.write(data, offset, count);
+                digest.update(data, offset, count);
+                bytes += count;
+            }
+            return count;
+        }
     }
 }

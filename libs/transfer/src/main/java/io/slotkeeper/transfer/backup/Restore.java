@@ -1,17 +1,14 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.transfer.backup.RestoreOptions.Flag;
 import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.NodeAccess;
-import io.slotkeeper.transfer.node.ShardMap;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -32,14 +29,11 @@ public final class Restore {
     private final NodeAccess access;
     private final RestoreOptions options;
     private final Consumer<String> listener;
-    private final RestoreCount count = new RestoreCount();
+    private final KeyWriter.Count count = new KeyWriter.Count();
     private final Set<String> problems = new LinkedHashSet<>();
     private volatile boolean started;
-
-    /** Creates a restore into the cluster, or into the only group. */
-    public Restore(CoordinatorClient client, NodeAccess access, RestoreOptions options, Consumer<String> listener) {
-        this(DataScope.select(client, Optional.empty()), access, options, listener);
-    }
+    private RestoreTarget target;
+    private RestorePlan plan;
 
     /**
      * Creates a restore that starts with {@link #run}.
@@ -63,12 +57,11 @@ public final class Restore {
         try (ShardWorkers workers =
                 new ShardWorkers(Runtime.getRuntime().availableProcessors() * 2, this::reportProgress)) {
             data.requireManaged();
-            RestoreTarget target = new RestoreTarget(data, access);
-            RestorePlan plan = new RestorePlanner(target, options, listener).plan(source, workers);
-            BackupContents contents = plan.input().contents();
+            target = new RestoreTarget(data, access);
+            plan = new RestorePlan(target, options, listener, source, workers);
+            BackupContents contents = plan.input.contents();
             if (options.has(Flag.DRY_RUN)) {
-                return new RestoreResult(
-                        contents.keys(), 0, contents.expired(), 0, plan.tally().obstacles());
+                return new RestoreResult(contents.keys(), 0, contents.expired(), 0, plan.obstacles());
             }
             listener.accept("Restoring " + contents.keys() + (contents.keys() == 1 ? " key" : " keys") + " from "
                     + source
@@ -76,9 +69,9 @@ public final class Restore {
                             .groupName()
                             .map(name -> " (group " + name + ")")
                             .orElse("")
-                    + destination(plan, target) + ".");
+                    + destination() + ".");
             started = true;
-            execute(plan, target);
+            execute();
             return new RestoreResult(
                     count.restored.sum(),
                     count.present.sum(),
@@ -94,12 +87,12 @@ public final class Restore {
     }
 
     /** Names the number of shards only for a whole backup: selected keys may belong to just some of them. */
-    private static String destination(RestorePlan plan, RestoreTarget target) {
-        if (target.data().isGroup()) {
-            return " into " + target.data();
+    private String destination() {
+        if (data.isGroup()) {
+            return " into " + data;
         }
         int shards = target.shards().size();
-        return plan.full() ? " into " + shards + (shards == 1 ? " shard" : " shards") : "";
+        return plan.full ? " into " + shards + (shards == 1 ? " shard" : " shards") : "";
     }
 
     private String describe(String cause) {
@@ -114,28 +107,27 @@ public final class Restore {
         listener.accept(started ? count.restored.sum() + " keys restored so far." : "Checking the backup.");
     }
 
-    private void execute(RestorePlan plan, RestoreTarget target) throws IOException, InterruptedException {
+    private void execute() throws IOException, InterruptedException {
         RestoreMarker marker = new RestoreMarker(target);
         try (KeyLossDetector lossDetector = new KeyLossDetector(target)) {
-            if (plan.full()) {
-                marker.write(plan.input().contents().id());
+            if (plan.full) {
+                marker.write(plan.input.contents().id());
             }
-            copy(plan, target, SlotSet.all(), count, listener);
-            repairLosses(plan, target, lossDetector);
+            copy(SlotSet.all(), count, listener);
+            repairLosses(lossDetector);
             if (count.unreadable.count() > 0) {
                 problems.add("The servers rejected the values of " + count.unreadable
                         + ". Use the same kind and version of server, with the same modules, as the saved "
                         + data.kind() + ".");
             }
-            if (plan.full()) {
-                checkKeyCount(plan, target, lossDetector);
-                problems.addAll(
-                        plan.declarations().equals(SavedDeclarations.NONE)
-                                ? List.of()
-                                : DeclarationRestorer.of(data, options, listener)
-                                        .declare(plan.declarations(), options.has(Flag.FORCE)));
+            if (plan.full) {
+                checkKeyCount(lossDetector);
+                if (!plan.declarations.equals(SavedDeclarations.NONE)) {
+                    problems.addAll(DeclarationRestorer.of(data, options, listener)
+                            .declare(plan.declarations, options.has(Flag.FORCE)));
+                }
                 try {
-                    repairLosses(plan, target, lossDetector);
+                    repairLosses(lossDetector);
                 } catch (RestoreFailure e) {
                     // A forced maxmemory has evicted keys. Resuming would evict others.
                     problems.add("After the settings were restored, " + e.getMessage() + ".");
@@ -146,13 +138,12 @@ public final class Restore {
     }
 
     /** Restores again the slots that may have lost keys. Returns whether there were any. */
-    private boolean repairLosses(RestorePlan plan, RestoreTarget target, KeyLossDetector lossDetector)
-            throws IOException, InterruptedException {
+    private boolean repairLosses(KeyLossDetector lossDetector) throws IOException, InterruptedException {
         boolean repaired = false;
         for (SlotSet lost = lossDetector.pollLostSlots(); !lost.isEmpty(); lost = lossDetector.pollLostSlots()) {
             listener.accept("A primary was replaced or restarted and may have lost keys. Restoring its "
                     + (data.isGroup() ? "keys" : "slots") + " again.");
-            copy(plan, target, lost, new RestoreCount(), message -> {});
+            copy(lost, new KeyWriter.Count(), message -> {});
             repaired = true;
         }
         return repaired;
@@ -162,39 +153,31 @@ public final class Restore {
      * @param unrestoredSlots slots whose keys may still have their values from before the restore; in other slots, only
      *     clients have changed keys
      */
-    private void copy(
-            RestorePlan plan,
-            RestoreTarget target,
-            SlotSet unrestoredSlots,
-            RestoreCount counted,
-            Consumer<String> messages)
+    private void copy(SlotSet unrestoredSlots, KeyWriter.Count counted, Consumer<String> messages)
             throws IOException, InterruptedException {
         boolean replace = options.has(Flag.REPLACE);
-        List<ShardMap.Shard> shards =
-                target.shards().stream().filter(plan.functionShards()).toList();
-        problems.addAll(
-                new LibraryLoader(target, messages).load(plan.input().contents().libraries(), replace, shards));
-        plan.input()
-                .read(
-                        () -> new KeyWriter(target, replace ? unrestoredSlots : SlotSet.empty(), counted),
-                        plan.inOrder());
+
+        problems.addAll(new LibraryLoader(target, messages)
+                .load(plan.input.contents().libraries(), replace, plan.functionShards()));
+        plan.input.read(
+                () -> new KeyWriter(target, replace ? unrestoredSlots : SlotSet.empty(), counted), plan.inOrder);
     }
 
     /**
      * Checks that the cluster holds the keys. DBSIZE is cheap but inexact while slots move, so a shortfall is confirmed
      * key by key.
      */
-    private void checkKeyCount(RestorePlan plan, RestoreTarget target, KeyLossDetector lossDetector)
-            throws IOException, InterruptedException {
+    private void checkKeyCount(KeyLossDetector lossDetector) throws IOException, InterruptedException {
         long keys = new RestoreMarker(target).otherKeys();
-        if (count.unreadable.count() > 0 || keys >= plan.tally().lastingKeys()) {
+        if (count.unreadable.count() > 0 || keys >= plan.lastingKeys()) {
             return;
         }
         KeySample absent;
         do {
-            absent = AbsentKeys.find(plan.input(), target, plan.tally()::isLasting)
-                    .keys();
-        } while (repairLosses(plan, target, lossDetector));
+            KeySample found = new KeySample();
+            plan.input.findAbsent(target, plan::isLasting, key -> found.add(key.name()));
+            absent = found;
+        } while (repairLosses(lossDetector));
         if (absent.count() > 0) {
             problems.add(
                     "The " + data.kind() + " lacks " + absent

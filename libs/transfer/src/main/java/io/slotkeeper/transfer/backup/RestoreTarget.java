@@ -1,6 +1,5 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.resp.Keyspace;
 import io.slotkeeper.resp.ServerReply;
@@ -19,10 +18,10 @@ import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
@@ -44,7 +43,6 @@ public final class RestoreTarget {
     private static final long DEFAULT_MAX_BULK_BYTES = 512L << 20;
 
     private final DataScope data;
-    private final GroupChecks groupChecks;
     private final NodeAccess access;
     private final long maxBulkBytes;
     private final RdbDialect dialect;
@@ -52,6 +50,10 @@ public final class RestoreTarget {
     private ShardMap map;
     private ShardMap.Shard[] owners;
     private long fetchedNanos;
+    /** The server processes that the coordinators have confirmed as members of the group. */
+    private final Set<String> confirmedRunIds = ConcurrentHashMap.newKeySet();
+
+    private final Set<Integer> confirmedDatabases = ConcurrentHashMap.newKeySet();
 
     /**
      * An action that can be repeated after a failure.
@@ -64,11 +66,6 @@ public final class RestoreTarget {
         T run() throws IOException, InterruptedException;
     }
 
-    /** Creates the target for the cluster, or for the only group. */
-    public RestoreTarget(CoordinatorClient client, NodeAccess access) throws IOException {
-        this(DataScope.select(client, Optional.empty()), access);
-    }
-
     /**
      * Fetches the slot map and reads the servers' limits and versions.
      *
@@ -76,7 +73,7 @@ public final class RestoreTarget {
      */
     public RestoreTarget(DataScope data, NodeAccess access) throws IOException {
         this.data = data;
-        this.groupChecks = new GroupChecks(data, access);
+
         this.access = access;
         setMap(data.map());
         this.maxBulkBytes = maxBulkBytes();
@@ -178,23 +175,70 @@ public final class RestoreTarget {
      * @throws RestoreFailure if the group lacks the database
      */
     public NodeLink connect(ShardNode primary, int database) throws IOException {
-        NodeLink link = NodeLink.open(primary, access);
-        try {
+        return NodeLink.open(primary, access).prepare(link -> {
             requireServing(link);
             if (database != 0) {
-                groupChecks.select(link, database, shards().get(0));
+                select(link, database, shards().get(0));
             }
-            return link;
-        } catch (IOException e) {
-            link.close();
-            throw e;
+        });
+    }
+
+    /**
+     * Throws a retryable exception unless the server is a primary of the group, and is not about to be replaced. A server
+     * without cluster mode answers reads in any role and never redirects, so a count on the wrong server would go
+     * unnoticed. Cluster nodes redirect instead.
+     */
+    void requireServing(NodeLink link) throws IOException {
+        if (!data.isGroup()) {
+            return;
+        }
+        if (!link.require("INFO", "replication").infoField("role").equals("master")) {
+            throw new IOException(link.node() + " is no longer the primary of " + data);
+        }
+        if (KeyLossDetector.isFencedOrUnverified(link)) {
+            throw new IOException("the primary " + link.node() + " of " + data
+                    + " is fenced or has just restarted; see `slotkeeper status` for details");
+        }
+        String runId = link.require("INFO", "server").infoField("run_id");
+        if (!confirmedRunIds.contains(runId)) {
+            data.requireOwnPrimary(link.node());
+            confirmedRunIds.add(runId);
         }
     }
 
-    /** Throws if the connection does not lead to the serving primary of the group. Cluster nodes redirect instead. */
-    void requireServing(NodeLink link) throws IOException {
-        if (data.isGroup()) {
-            groupChecks.requireServingPrimary(link);
+    /**
+     * Selects a database on the primary. At its first use, the replicas must have it too: one that lacks it would store
+     * the keys in another database, or exit.
+     *
+     * @throws RestoreFailure if a node lacks the database
+     */
+    private void select(NodeLink primary, int database, ShardMap.Shard shard) throws IOException {
+        selectOn(primary, database);
+        if (confirmedDatabases.contains(database)) {
+            return;
+        }
+        for (ShardNode replica : shard.replicas()) {
+            try (NodeLink link = NodeLink.open(replica, access)) {
+                selectOn(link, database);
+            } catch (RestoreFailure e) {
+                throw e;
+            } catch (IOException e) {
+                LOG.debug("Could not check database {} on the replica {}", database, replica, e);
+            }
+        }
+        confirmedDatabases.add(database);
+    }
+
+    private void selectOn(NodeLink link, int database) throws IOException {
+        ServerReply reply = link.ask("SELECT", Integer.toString(database));
+        if (reply.isError() && reply.text().contains("out of range")) {
+            throw new RestoreFailure("the data has keys in database " + database + ", which " + link.node() + " of "
+                    + data + " lacks. Set `databases " + (database + 1L)
+                    + "` or more on every server of the group, and restart them");
+        }
+        if (reply.isError()) {
+            RefusedByNodeException refused = new RefusedByNodeException(link.node(), "SELECT " + database, reply);
+            throw RestoreFailure.isPermanent(reply) ? new RestoreFailure(refused.getMessage()) : refused;
         }
     }
 

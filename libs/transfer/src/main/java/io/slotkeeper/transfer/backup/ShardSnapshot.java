@@ -10,7 +10,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The RDB of one shard, obtained by a full sync: a point-in-time snapshot that is streamed from memory. It is taken
@@ -23,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 final class ShardSnapshot implements Closeable {
     private static final int CATCH_UP_POLLS = 50;
     private static final long POLL_MILLIS = 100;
+    private static final Logger LOG = LoggerFactory.getLogger(ShardSnapshot.class);
 
     private final ShardMap.Shard shard;
     private final NodeAccess access;
@@ -68,30 +72,26 @@ final class ShardSnapshot implements Closeable {
      * IDs must match too, because the replica may have been pointed at another shard's primary.
      */
     private boolean tryUseReplica(ShardNode replica, ServerReply primaryInfo) throws InterruptedException {
-        NodeLink replicaLink = null;
         try {
-            replicaLink = NodeLink.open(replica, access);
+            link = NodeLink.open(replica, access);
             for (int i = 0; i < CATCH_UP_POLLS; i++) {
-                ServerReply replication = replicaLink.require("INFO", "replication");
+                ServerReply replication = link.require("INFO", "replication");
                 if (!replication.infoField("master_link_status").equals("up")
                         || !replication.infoField("master_replid").equals(primaryInfo.infoField("master_replid"))) {
                     break;
                 }
                 if (replication.infoNumber("master_repl_offset") >= primaryInfo.infoNumber("master_repl_offset")) {
-                    link = replicaLink;
+
                     return true;
                 }
                 TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             }
-            replicaLink.close();
-            return false;
         } catch (IOException e) {
             // Try the next node. The primary is tried last, and its failure is reported.
-            if (replicaLink != null) {
-                replicaLink.close();
-            }
-            return false;
+            LOG.debug("The replica {} cannot provide an RDB", replica, e);
         }
+        close();
+        return false;
     }
 
     /** Requests the full sync, and returns once the node has taken its snapshot. */
@@ -152,7 +152,7 @@ final class ShardSnapshot implements Closeable {
     }
 
     /** Returns the manifest entry for this RDB. */
-    Manifest.Dump describe(List<String> files, RdbSummary contents) {
+    Manifest.Dump describe(List<String> files, RdbSummary contents, Map<String, List<String>> identities) {
         return new Manifest.Dump(
                 shard.id(),
                 shard.slots().toString(),
@@ -165,7 +165,7 @@ final class ShardSnapshot implements Closeable {
                 fullSync.replicationId(),
                 fullSync.offset(),
                 contents.keys(),
-                null);
+                identities.get(shard.id()));
     }
 
     /** Returns the role and address of the node, for messages. */

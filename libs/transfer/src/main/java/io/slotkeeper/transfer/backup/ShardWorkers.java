@@ -3,7 +3,6 @@ package io.slotkeeper.transfer.backup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -19,30 +18,33 @@ final class ShardWorkers implements AutoCloseable {
     private final ExecutorService threads;
     private final Runnable progressListener;
 
+    interface Task<I, T> {
+        T run(I item) throws IOException, InterruptedException;
+    }
+
     /**
      * Creates a pool with the given number of threads.
      *
      * @param progressListener called every few seconds while tasks are running
      */
     ShardWorkers(int threadCount, Runnable progressListener) {
-        this.threads = Executors.newFixedThreadPool(threadCount, task -> {
-            Thread thread = new Thread(task, "shard");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.threads = Executors.newFixedThreadPool(
+                threadCount, Thread.ofPlatform().name("shard").daemon().factory());
         this.progressListener = progressListener;
     }
 
     /**
-     * Runs the tasks and waits for all of them.
+     * Runs a task for each item, and waits for all of them.
      *
-     * @return the results, in the order of the tasks
+     * @return the results, in the order of the items
      * @throws IOException the first failure; the other tasks may still be running
      */
-    <T> List<T> runAll(List<Callable<T>> tasks) throws IOException, InterruptedException {
+    <I, T> List<T> runAll(List<I> items, Task<I, T> task) throws IOException, InterruptedException {
         CompletionService<T> completions = new ExecutorCompletionService<>(threads);
-        List<Future<T>> futures = tasks.stream().map(completions::submit).toList();
-        for (int left = tasks.size(); left > 0; ) {
+        List<Future<T>> futures = items.stream()
+                .map(item -> completions.submit(() -> task.run(item)))
+                .toList();
+        for (int left = items.size(); left > 0; ) {
             Future<T> next = completions.poll(PROGRESS_INTERVAL_SECONDS, TimeUnit.SECONDS);
             if (next == null) {
                 progressListener.run();
@@ -62,16 +64,12 @@ final class ShardWorkers implements AutoCloseable {
         try {
             return future.get();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof IOException failure) {
-                throw failure;
+            switch (e.getCause()) {
+                case IOException failure -> throw failure;
+                case RuntimeException failure -> throw failure;
+                case OutOfMemoryError outOfMemory -> throw RestoreFailure.of(outOfMemory);
+                default -> throw new IllegalStateException(e.getCause());
             }
-            if (e.getCause() instanceof RuntimeException failure) {
-                throw failure;
-            }
-            if (e.getCause() instanceof OutOfMemoryError outOfMemory) {
-                throw RestoreFailure.of(outOfMemory);
-            }
-            throw new IllegalStateException(e.getCause());
         }
     }
 

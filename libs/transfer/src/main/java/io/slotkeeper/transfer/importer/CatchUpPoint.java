@@ -1,7 +1,5 @@
 package io.slotkeeper.transfer.importer;
 
-import java.util.List;
-
 /** A position that lies after all writes that the source had executed at some moment. */
 @FunctionalInterface
 interface CatchUpPoint {
@@ -18,10 +16,4 @@ interface CatchUpPoint {
     }
 
     State state();
-
-    /** Returns a checkpoint that is reached when all of the given ones are. */
-    static CatchUpPoint ofAll(List<CatchUpPoint> parts) {
-        return () ->
-                parts.stream().map(CatchUpPoint::state).max(State::compareTo).orElse(State.REACHED);
-    }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,6 +24,9 @@ final class FollowerGroup implements Closeable {
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicReference<Exception> failure = new AtomicReference<>();
     private boolean closed;
+    private CatchUpPoint awaited = () -> CatchUpPoint.State.STALE;
+    private long checkpointNanos;
+    private long lastLagNanos = Long.MAX_VALUE;
 
     /** Creates the group. The threads start only in {@link #start}. */
     FollowerGroup(ImportContext context, SourceServers servers) {
@@ -39,10 +43,7 @@ final class FollowerGroup implements Closeable {
             followers.add(follower(node, mayHaveSurplus));
         }
         for (Follower follower : followers) {
-            Thread thread = new Thread(() -> run(follower), "import");
-            thread.setDaemon(true);
-            thread.start();
-            threads.add(thread);
+            threads.add(Thread.ofPlatform().name("import").daemon().start(() -> run(follower)));
         }
     }
 
@@ -59,7 +60,7 @@ final class FollowerGroup implements Closeable {
     }
 
     private void run(Follower follower) {
-        try {
+        try (follower.copier) {
             follower.run();
         } catch (IOException | RuntimeException e) {
             failure.compareAndSet(null, e);
@@ -75,7 +76,7 @@ final class FollowerGroup implements Closeable {
     /** Throws if writes to the source may bypass the servers that are being followed. */
     void requireReceivesAllWrites() throws IOException, InterruptedException {
         for (Follower follower : followers) {
-            follower.requireReceivesAllWrites();
+            follower.control.requireReceivesAllWrites();
         }
     }
 
@@ -110,20 +111,23 @@ final class FollowerGroup implements Closeable {
         followers.forEach(follower -> follower.copyAgain(slots));
     }
 
+    /** Returns the large keys whose changes are not in the cluster yet. A checkpoint does not wait for them. */
     Set<SourceKey> staleKeys() {
         Set<SourceKey> stale = new HashSet<>();
-        followers.forEach(follower -> stale.addAll(follower.staleKeys()));
+        followers.forEach(follower -> stale.addAll(follower.copier.staleKeys()));
         return stale;
     }
 
+    /** While this is set, stale keys are read without delay. */
     void setUrgent(boolean urgent) {
-        followers.forEach(follower -> follower.setUrgent(urgent));
+        followers.forEach(follower -> follower.large.setUrgent(urgent));
     }
 
+    /** Returns the number of keys without a TTL on the source. */
     long persistentKeys() throws IOException, InterruptedException {
         long keys = 0;
         for (Follower follower : followers) {
-            keys += follower.persistentKeys();
+            keys += follower.control.persistentKeys();
         }
         return keys;
     }
@@ -138,7 +142,29 @@ final class FollowerGroup implements Closeable {
         for (Follower follower : followers) {
             parts.add(follower.checkpoint());
         }
-        return CatchUpPoint.ofAll(parts);
+        return () ->
+                parts.stream().map(CatchUpPoint::state).max(Enum::compareTo).orElse(CatchUpPoint.State.REACHED);
+    }
+
+    /** Takes a new checkpoint whenever the previous one is reached or has become stale. */
+    void measureLag() throws IOException, InterruptedException {
+        CatchUpPoint.State state = awaited.state();
+        if (state != CatchUpPoint.State.AHEAD) {
+            lastLagNanos = state == CatchUpPoint.State.REACHED ? System.nanoTime() - checkpointNanos : Long.MAX_VALUE;
+            checkpointNanos = System.nanoTime();
+            awaited = checkpoint();
+        }
+    }
+
+    /** Returns an upper bound of the lag: the age of the oldest checkpoint that the cluster has not reached. */
+    long lagNanos() {
+        return Math.max(lastLagNanos, System.nanoTime() - checkpointNanos);
+    }
+
+    String describeLag() {
+        return lastLagNanos == Long.MAX_VALUE
+                ? "the lag is not known yet"
+                : String.format(Locale.ROOT, "%.1f s behind", lagNanos() / 1e9);
     }
 
     /** Stops all followers and waits until none of them writes to the cluster any more. */

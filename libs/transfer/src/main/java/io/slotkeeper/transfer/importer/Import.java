@@ -5,7 +5,6 @@ import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.transfer.backup.KeyLossDetector;
 import io.slotkeeper.transfer.backup.RestoreTarget;
-import io.slotkeeper.transfer.node.Waits;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -48,16 +47,16 @@ public final class Import {
     private final ImportContext context;
     private final ImportMarker marker;
     private final SourceFinder finder;
-    private final SourceTopologyMonitor source;
     private final ImportCutover cutOver;
     private final AtomicBoolean cutoverRequested = new AtomicBoolean();
-    private ImportLag lag = new ImportLag();
     private SourceServers servers;
     private FollowerGroup followers;
     private KeyLossDetector lossDetector;
     private long lastPeriodicNanos = System.nanoTime();
     /** Counts how often keys had to be copied again. Each time invalidates a running verification. */
     private int recopies;
+
+    private final ImportPreflight preflight;
 
     /**
      * The result of a cutover.
@@ -71,14 +70,10 @@ public final class Import {
 
     /** Creates an import that starts with {@link #run}. */
     public Import(ImportOptions options, RestoreTarget target) {
-        this.context = new ImportContext(options, target, new AtomicLong(), new ChangeWatch());
-        this.marker = new ImportMarker(
-                target,
-                options.address(),
-                options.databases().pattern(),
-                options.access().waits());
+        this.context = new ImportContext(options, target, new AtomicLong(), new ImportContext.ChangeWatch());
+        this.marker = new ImportMarker(context);
         this.finder = new SourceFinder(options);
-        this.source = new SourceTopologyMonitor(finder);
+        this.preflight = new ImportPreflight(context, marker);
         this.cutOver = new ImportCutover(context, marker);
     }
 
@@ -98,7 +93,7 @@ public final class Import {
             if (context.target().keys() == 0 || marker.exists()) {
                 return Optional.empty();
             }
-            List<SourceNode> nodes = findSource();
+            List<SourceNode> nodes = preflight.findSource(finder);
             context.report("The " + context.kind() + " already holds keys, so nothing is imported.");
             SourceServers compared = SourceServers.continuing(List.of(), nodes, context.options());
             try (Verification verification = new Verification(context, compared, Verification.Progress.NONE)) {
@@ -123,7 +118,7 @@ public final class Import {
         boolean done = false;
         try {
             context.target().data().requireManaged();
-            ImportPreflight.Start start = new ImportPreflight(context, marker).check(findSource(), plan);
+            ImportPreflight.Start start = preflight.check(preflight.findSource(finder), plan);
             started = true;
             marker.track(start.servers());
             marker.write();
@@ -147,10 +142,6 @@ public final class Import {
         }
     }
 
-    private List<SourceNode> findSource() throws IOException {
-        return new SelfImportCheck(context.options(), context.target()).find(finder);
-    }
-
     private String explain(IOException failure, boolean started) {
         if (failure instanceof SourceHistory.DivergedException) {
             return "The import has stopped: " + failure.getMessage()
@@ -172,7 +163,7 @@ public final class Import {
     private void start(SourceServers followed, boolean mayHaveSurplus) throws IOException, InterruptedException {
         servers = followed;
         marker.track(followed);
-        lag = new ImportLag();
+
         followers = new FollowerGroup(context, followed);
         followers.start(mayHaveSurplus);
     }
@@ -223,7 +214,7 @@ public final class Import {
             followers.requireHealthy();
             boolean copied = followers.isInitialCopyDone();
             if (copied) {
-                lag.measure(followers);
+                followers.measureLag();
             }
             if (copied && !complete) {
                 marker.write();
@@ -232,7 +223,7 @@ public final class Import {
             complete = copied;
             if (cutoverRequested.get()
                     && copied
-                    && lag.nanos() < MAX_CUTOVER_LAG_NANOS
+                    && followers.lagNanos() < MAX_CUTOVER_LAG_NANOS
                     && cutOver.isDue()
                     && checkStable()) {
                 Optional<Result> result = verify
@@ -253,9 +244,9 @@ public final class Import {
 
     private String progress(boolean copied) {
         String text = context.keys().get() + " keys and changes have come from the source"
-                + (copied ? "; " + lag + "." : ".");
+                + (copied ? "; " + followers.describeLag() + "." : ".");
         int stale = followers.staleKeys().size();
-        boolean waits = cutoverRequested.get() && copied && lag.nanos() >= MAX_CUTOVER_LAG_NANOS;
+        boolean waits = cutoverRequested.get() && copied && followers.lagNanos() >= MAX_CUTOVER_LAG_NANOS;
         return text
                 + (waits ? " The cutover waits until the lag is below half a second." : "")
                 + (stale > 0 ? " Large keys that will be read again by the cutover: " + stale + "." : "");
@@ -276,7 +267,7 @@ public final class Import {
 
     /** Restarts the followers if the source's primaries or slots have changed, and returns whether they have. */
     private boolean trySwitchToSuccessors() throws IOException, InterruptedException {
-        Optional<List<SourceNode>> newNodes = source.successorsOf(followers.nodes());
+        Optional<List<SourceNode>> newNodes = finder.successorsOf(followers.nodes());
         if (newNodes.isPresent()) {
             stopFollowers();
             recopies++;
@@ -289,7 +280,8 @@ public final class Import {
 
     /** Schedules another copy of slots that may have lost keys. Returns true if there are none. */
     private boolean checkNothingLost() throws IOException {
-        SlotSet lost = pollLostSlots();
+        SlotSet lost = context.waits()
+                .during("a working primary for all keys of " + context.target().data(), lossDetector::pollLostSlots);
         if (!lost.isEmpty()) {
             recopies++;
             context.report(
@@ -303,20 +295,8 @@ public final class Import {
         return lost.isEmpty();
     }
 
-    private SlotSet pollLostSlots() throws IOException {
-        Waits.Wait wait = context.options()
-                .access()
-                .waits()
-                .begin("a working primary for all keys of " + context.target().data());
-        try {
-            return lossDetector.pollLostSlots();
-        } finally {
-            wait.end();
-        }
-    }
-
     private boolean checkUnchanged() throws IOException {
-        return checkNothingLost() && source.confirms(followers.nodes());
+        return checkNothingLost() && finder.confirms(followers.nodes());
     }
 
     /**
@@ -327,10 +307,10 @@ public final class Import {
         if (checkUnchanged()) {
             return true;
         }
-        if (source.isDiscoveryFailing()) {
+        if (finder.isDiscoveryFailing()) {
             // A check of the individual servers may give a more specific error.
             followers.requireReceivesAllWrites();
-            source.throwIfTimedOut();
+            finder.throwIfTimedOut();
         }
         return false;
     }

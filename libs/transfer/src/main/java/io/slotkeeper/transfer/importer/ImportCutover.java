@@ -1,6 +1,9 @@
 package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.transfer.backup.RestoreTarget;
+import io.slotkeeper.transfer.node.ShardMap;
+import io.slotkeeper.transfer.storage.Watchdog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +38,6 @@ final class ImportCutover {
     private int recopies;
     private long nextAttemptNanos = System.nanoTime();
 
-    /** Checks that neither side has changed its servers or lost keys. */
-    interface Stability {
-        boolean check() throws IOException, InterruptedException;
-    }
-
     ImportCutover(ImportContext context, ImportMarker marker) {
         this.context = context;
         this.marker = marker;
@@ -55,13 +53,16 @@ final class ImportCutover {
 
     /**
      * Runs one attempt. Returns empty if it has to be repeated. The source accepts writes unless a result is returned.
+     *
+     * @param stability checks that neither side has changed its servers or lost keys
      */
-    Optional<Import.Result> attempt(FollowerGroup followers, Stability stability, Optional<Verification> verification)
+    Optional<Import.Result> attempt(
+            FollowerGroup followers, Watchdog.Step<Boolean> stability, Optional<Verification> verification)
             throws IOException, InterruptedException {
         ImportOptions options = context.options();
         // Warm up the key count: the first one is slow in a cold JVM, and must not lengthen the write pause.
         followers.persistentKeys();
-        KeyCounts.inCluster(context.target());
+        countInCluster();
         try (SourceFence fence = options.managed().writersStopped()
                 ? SourceFence.of(Map.of(), List.of(), options.access())
                 : SourceFence.prepare(followers.nodes(), options.access(), context::report)) {
@@ -83,13 +84,16 @@ final class ImportCutover {
     }
 
     private OptionalLong runFenced(
-            SourceFence fence, FollowerGroup followers, Stability stability, Optional<Verification> verification)
+            SourceFence fence,
+            FollowerGroup followers,
+            Watchdog.Step<Boolean> stability,
+            Optional<Verification> verification)
             throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         boolean done = false;
         try {
             fence.fenceFor(MAX_PAUSE_NANOS);
-            if (!catchUp(followers, startNanos) || !stability.check()) {
+            if (!catchUp(followers, startNanos) || !stability.run()) {
                 return OptionalLong.empty();
             }
             followers.requireReceivesAllWrites();
@@ -146,7 +150,7 @@ final class ImportCutover {
         long expected = followers.persistentKeys();
         long found = 0;
         for (int i = 0; i < MAX_COUNT_ATTEMPTS && found < expected; i++) {
-            found = KeyCounts.inCluster(context.target());
+            found = countInCluster();
         }
         if (found >= expected || !fence.isActive()) {
             return found >= expected;
@@ -160,5 +164,17 @@ final class ImportCutover {
         context.report("Copying all keys again: " + shortage + ".");
         followers.copyAgain(SlotSet.all());
         return false;
+    }
+
+    /** Counts the keys of the cluster or group, excluding the marker key, which must exist. */
+    private long countInCluster() throws IOException {
+        RestoreTarget target = context.target();
+        long keys = -1;
+        for (ShardMap.Shard shard : target.shards()) {
+            keys += SourceReader.persistentKeys(
+                    target.ask(shard, "INFO", "keyspace"),
+                    database -> database == 0 || target.data().isGroup());
+        }
+        return keys;
     }
 }

@@ -8,7 +8,6 @@ import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.backup.RestoreTarget;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
-import io.slotkeeper.transfer.node.Waits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -38,10 +37,8 @@ public final class ImportMarker {
 
     private static final Logger LOG = LoggerFactory.getLogger(ImportMarker.class);
 
+    private final ImportContext context;
     private final RestoreTarget target;
-    private final Waits waits;
-    private final String source;
-    private final Optional<String> match;
     private Map<String, String> fence = Map.of();
     private List<String> zeroMaxLag = List.of();
     private Supplier<List<SourcePosition>> positions = List::of;
@@ -49,11 +46,9 @@ public final class ImportMarker {
     private long storedNanos;
     private long writeCount;
 
-    ImportMarker(RestoreTarget target, SourceAddress source, Optional<String> match, Waits waits) {
-        this.match = match;
-        this.waits = waits;
-        this.target = target;
-        this.source = source.toString();
+    ImportMarker(ImportContext context) {
+        this.context = context;
+        this.target = context.target();
     }
 
     /**
@@ -63,7 +58,7 @@ public final class ImportMarker {
      * @param fence the source servers that it has fenced, with their previous {@code min-replicas-to-write}
      * @param zeroMaxLag those of the fenced servers whose previous {@code min-replicas-max-lag} is 0
      * @param match its key pattern
-     * @param positions the imported positions; release 0.2 did not store them
+     * @param positions the imported positions; empty if the marker lacks them
      */
     record EarlierImport(
             String source,
@@ -145,12 +140,8 @@ public final class ImportMarker {
     /** Writes the marker. It is called about once a second, which shows that the import is alive. */
     void write() throws IOException {
         String text = nextValue();
-        Waits.Wait wait = waits.begin(target.data() + " to accept writes");
-        try {
-            target.withRetries(() -> ask("SET", NAME, text));
-        } finally {
-            wait.end();
-        }
+        context.waits()
+                .during(target.data() + " to accept writes", () -> target.withRetries(() -> ask("SET", NAME, text)));
     }
 
     /** Keeps the stored positions recent between two regular writes. */
@@ -177,24 +168,16 @@ public final class ImportMarker {
         stored = positions.get();
         storedNanos = System.nanoTime();
         Map<String, Object> marker = new LinkedHashMap<>();
-        marker.put("source", source);
+        marker.put("source", context.options().address().toString());
         marker.put("process", ProcessHandle.current().pid());
         marker.put("beat", writeCount);
         marker.put("fence", fence);
         if (!zeroMaxLag.isEmpty()) {
             marker.put("zeroMaxLag", zeroMaxLag);
         }
-        match.ifPresent(pattern -> marker.put("match", pattern));
-        marker.put("positions", stored.stream().map(ImportMarker::fields).toList());
+        context.databases().pattern().ifPresent(pattern -> marker.put("match", pattern));
+        marker.put("positions", stored);
         return Json.write(marker);
-    }
-
-    private static Map<String, Object> fields(SourcePosition position) {
-        return Map.of(
-                "address", position.address(),
-                "runId", position.runId(),
-                "replicationId", position.replicationId(),
-                "offset", position.offset());
     }
 
     /**

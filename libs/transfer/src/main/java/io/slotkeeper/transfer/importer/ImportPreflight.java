@@ -1,15 +1,37 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.resp.Keyspace;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.resp.ServerReply;
+import io.slotkeeper.transfer.backup.RestoreTarget;
+import io.slotkeeper.transfer.backup.SearchIndexes;
+import io.slotkeeper.transfer.node.KeyText;
+import io.slotkeeper.transfer.node.NodeAccess;
+import io.slotkeeper.transfer.node.NodeLink;
+import io.slotkeeper.transfer.node.ShardNode;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Runs the checks that must pass before an import writes to the cluster. */
+/** Runs the checks that must pass before an import writes to the cluster. An instance checks once. */
 final class ImportPreflight {
+    private static final Logger LOG = LoggerFactory.getLogger(ImportPreflight.class);
+    private static final int MAX_SERIES = 20;
     private final ImportContext context;
     private final ImportOptions options;
     private final ImportMarker marker;
+    private final RestoreTarget target;
+    private final Set<String> indexes = new TreeSet<>();
+    private final List<String> seriesWithRules = new ArrayList<>();
 
     /** @param resumed whether the cluster holds keys of an earlier import */
     record Start(SourceServers servers, boolean resumed) {}
@@ -18,6 +40,63 @@ final class ImportPreflight {
         this.context = context;
         this.options = context.options();
         this.marker = marker;
+        this.target = context.target();
+    }
+
+    /**
+     * Finds the source's primaries, and throws if one of them or the named server belongs to the target. The
+     * cutover would otherwise fence the target itself.
+     */
+    List<SourceNode> findSource(SourceFinder finder) throws IOException {
+        if (!target.data().isGroup()) {
+            return requireOtherCluster(finder.find());
+        }
+        Set<String> own = new HashSet<>();
+        target.shards().get(0).nodes().forEach(node -> own.addAll(identities(node, target.access())));
+        // The finder would refuse a replica too, but would advise importing from its primary.
+        requireNone(
+                own,
+                new ShardNode("", options.address().host(), options.address().port()));
+        List<SourceNode> nodes = finder.find();
+        for (SourceNode node : nodes) {
+            requireNone(own, node.address());
+        }
+        return nodes;
+    }
+
+    private List<SourceNode> requireOtherCluster(List<SourceNode> nodes) throws IOException {
+        boolean same = target.shards().stream()
+                .flatMap(shard -> shard.nodes().stream())
+                .anyMatch(own -> nodes.stream()
+                        .anyMatch(node -> own.id().equals(node.address().id())));
+        if (same) {
+            throw new IOException(options.address() + " is a node of the destination cluster itself");
+        }
+        return nodes;
+    }
+
+    private void requireNone(Set<String> own, ShardNode source) throws IOException {
+        if (!Collections.disjoint(own, identities(source, options.access()))) {
+            throw new IOException(
+                    "the source " + source + " is a server of the destination " + target.data() + ", or replicates it");
+        }
+    }
+
+    /**
+     * Returns a server's address, its run ID, and the replication ID that it shares with its primary and its replicas. A
+     * server without cluster mode has no node ID, and may have several addresses.
+     */
+    private static Set<String> identities(ShardNode node, NodeAccess access) {
+        Set<String> identities = new HashSet<>(Set.of(node.toString()));
+        try (NodeLink link = NodeLink.open(node, access)) {
+            identities.add(link.ask("INFO", "server").infoField("run_id"));
+            identities.add(link.ask("INFO", "replication").infoField("master_replid"));
+        } catch (IOException e) {
+            // A replica of the target may be down, and a Sentinel may refuse the source's login.
+            LOG.debug("Could not identify the server {}", node, e);
+        }
+        identities.remove("");
+        return identities;
     }
 
     Start check(List<SourceNode> nodes, ImportPlan plan) throws IOException, InterruptedException {
@@ -32,24 +111,24 @@ final class ImportPreflight {
                 .orElse(List.of());
         SourceServers servers = SourceServers.continuing(imported, nodes, options);
         if (earlier.filter(unfinished -> unfinished.positions().isEmpty()).isPresent() && !plan.acceptDataLoss()) {
-            requireMostKeys(servers);
+            throw new SourceHistory.DivergedException(
+                    "the marker of the unfinished import does not record what was imported");
         }
-        ModuleData moduleData = new ModuleData();
+
         // Check this after lifting a leftover fence, because a slot migration on the source cannot finish while it is
         // fenced.
         for (SourceNode node : nodes) {
             try (SourceReader reader = servers.reader(node)) {
                 reader.requireReceivesAllWrites();
                 if (!plan.skipModuleData()) {
-                    moduleData.readFrom(reader);
+                    readModuleData(reader);
                 }
-                context.target()
-                        .requireDatabases(reader.databases().stream()
-                                .map(options.databases()::targetDatabase)
-                                .toList());
+                target.requireDatabases(reader.databases().stream()
+                        .map(options.databases()::targetDatabase)
+                        .toList());
             }
         }
-        moduleData.requireNoneLost(context.target());
+        requireNoModuleDataLost();
         if (!options.managed().writersStopped()) {
             SourceFence.requirePossible(nodes, options.access());
         }
@@ -59,10 +138,9 @@ final class ImportPreflight {
     }
 
     private void requireEmpty() throws IOException {
-        long present = context.target().keys();
+        long present = target.keys();
         if (present > 0) {
-            throw new IOException(
-                    context.target().data() + " holds " + present + " keys, and an import needs an empty one");
+            throw new IOException(target.data() + " holds " + present + " keys, and an import needs an empty one");
         }
     }
 
@@ -97,22 +175,67 @@ final class ImportPreflight {
         }
     }
 
-    /**
-     * Throws if the source has fewer than half as many keys as the cluster. The marker of release 0.2 stores no
-     * replication history, so only the number of keys can reveal a loss.
-     */
-    private void requireMostKeys(SourceServers servers) throws IOException, InterruptedException {
-        long atSource = 0;
-        for (SourceNode node : servers.nodes()) {
-            try (SourceReader reader = servers.reader(node)) {
-                atSource +=
-                        Keyspace.parse(reader.ask("INFO", "keyspace").text()).keys();
+    /** Finds what an import would leave behind, because modules keep it outside the values that {@code DUMP} returns. */
+    private void readModuleData(SourceReader source) throws IOException, InterruptedException {
+        indexes.addAll(SearchIndexes.<InterruptedException>of(source::ask));
+        if (source.ask("INFO", "modules").text().contains("module:name=timeseries,")) {
+            for (int database : source.databases()) {
+                source.scan(database, keys -> source.withRetries(() -> findRules(source, keys)));
             }
         }
-        long inCluster = context.target().keys() - 1;
-        if (2 * atSource < inCluster) {
-            throw new SourceHistory.DivergedException("the source has only " + atSource
-                    + " keys, but the unfinished import has left " + inCluster + " in the cluster");
+    }
+
+    /** Throws with the names of everything that the target would lack. */
+    private void requireNoModuleDataLost() throws IOException {
+        List<String> problems = new ArrayList<>();
+        SearchIndexes.missingFrom(target, indexes).ifPresent(problems::add);
+        if (!seriesWithRules.isEmpty()) {
+            problems.add(
+                    "The compaction rules of these time series cannot be copied, so note them with TS.INFO, and create them"
+                            + " again after the cutover: " + String.join(", ", seriesWithRules)
+                            + (seriesWithRules.size() == MAX_SERIES ? ", and perhaps more." : "."));
         }
+        if (!problems.isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "Nothing was imported. " + String.join(" ", problems)
+                            + " To import the keys anyway, add --skip-module-data.");
+        }
+    }
+
+    private Void findRules(SourceReader source, List<SourceKey> page) throws IOException {
+        List<SourceKey> keys = page.stream().filter(source::owns).toList();
+        List<ServerReply> types = askEach(source, "TYPE", keys);
+        List<SourceKey> series = IntStream.range(0, keys.size())
+                .filter(i -> types.get(i).text().equals("TSDB-TYPE"))
+                .mapToObj(keys::get)
+                .toList();
+        List<ServerReply> infos = askEach(source, "TS.INFO", series);
+        for (int i = 0; i < series.size() && seriesWithRules.size() < MAX_SERIES; i++) {
+            if (mayHaveRules(infos.get(i))) {
+                seriesWithRules.add(KeyText.of(series.get(i).name()));
+            }
+        }
+        return null;
+    }
+
+    private static List<ServerReply> askEach(SourceReader source, String command, List<SourceKey> keys)
+            throws IOException {
+        List<ServerReply> replies = new ArrayList<>();
+        for (SourceKey key : keys) {
+            source.link(key.database()).send(RespWriter.bytes(command), key.name());
+        }
+        for (SourceKey key : keys) {
+            replies.add(source.link(key.database()).read());
+        }
+        return replies;
+    }
+
+    private static boolean mayHaveRules(ServerReply info) {
+        List<ServerReply> fields = info.elements();
+        return info.errorCode().equals("NOPERM")
+                || IntStream.range(0, fields.size() / 2)
+                        .anyMatch(i -> fields.get(2 * i).text().equals("rules")
+                                && !fields.get(2 * i + 1).elements().isEmpty());
     }
 }

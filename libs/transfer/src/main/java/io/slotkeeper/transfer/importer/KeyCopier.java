@@ -2,33 +2,54 @@ package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.resp.ServerReply;
+import io.slotkeeper.transfer.backup.KeyedPipeline;
 import io.slotkeeper.transfer.backup.RestoreFailure;
 import io.slotkeeper.transfer.backup.RestoreTarget;
+import io.slotkeeper.transfer.node.KeyText;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardMap;
+import io.slotkeeper.transfer.node.ShardNode;
 import io.slotkeeper.transfer.node.Waits;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Copies the current state of keys from one source server to the cluster. Used by one thread. */
-final class KeyCopier implements KeyReader.Receiver, Closeable {
+/**
+ * Copies the current state of keys from one source server to the cluster, and replays its commands. If the outcome of a
+ * write is unknown, because the connection was lost or the slot has moved, the key becomes uncertain and is read again.
+ * Used by one thread.
+ */
+final class KeyCopier implements KeyReader.Receiver, KeyedPipeline.Listener<KeyCopier.PendingWrite>, Closeable {
     private static final long RETRY_DELAY_MILLIS = 100;
     private static final long RETRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final byte[] RESTORE = RespWriter.bytes("RESTORE");
+    private static final byte[] ABSTTL = RespWriter.bytes("ABSTTL");
+    private static final byte[] REPLACE = RespWriter.bytes("REPLACE");
+    private static final byte[] UNLINK = RespWriter.bytes("UNLINK");
+    private static final byte[] PTTL = RespWriter.bytes("PTTL");
+    private static final long NO_SUCH_FIELD = -2;
 
+    private final ImportContext context;
     private final RestoreTarget target;
     private final Databases databases;
     private final SourceReader source;
     private final KeyReader reader;
     private final LargeKeys large;
-    private final ClusterWriter writer;
-    private final Waits waits;
     private volatile Set<SourceKey> stale = Set.of();
+    private final KeyedPipeline<PendingWrite> pipeline;
+    private final StalledNodes stalls = new StalledNodes(System::nanoTime);
+    private Set<SourceKey> uncertain = new LinkedHashSet<>();
+    private Optional<byte[]> popped = Optional.empty();
+    /** The last error that made a key uncertain. */
+    private String lastError = "";
 
     KeyCopier(ImportContext context, SourceReader source, LargeKeys large) {
         this.target = context.target();
@@ -36,14 +57,14 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
         this.source = source;
         this.reader = new KeyReader(source);
         this.large = large;
-        this.waits = context.options().access().waits();
-        this.writer = new ClusterWriter(context, large);
+        this.context = context;
+        this.pipeline = new KeyedPipeline<>(target, this);
     }
 
     /** Applies changes and waits until they are in the cluster. Large keys that are not due yet stay stale. */
     void apply(List<Replay> replays, Collection<SourceKey> changed) throws IOException, InterruptedException {
         for (Replay replay : replays) {
-            writer.replay(replay);
+            replay(replay);
         }
         List<SourceKey> small = new ArrayList<>();
         for (SourceKey key : changed) {
@@ -67,9 +88,10 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
     }
 
     @Override
-    public void onValue(SourceKey key, KeyState state, long offset, long costNanos) throws IOException {
-        large.onCopy(key, state.payload().length, state.expiresAtMillis() != 0, offset, costNanos);
-        writer.put(key, state);
+    public void onValue(SourceKey key, byte[] payload, long expiresAtMillis, long offset, long costNanos)
+            throws IOException {
+        large.onCopy(key, payload.length, expiresAtMillis != 0, offset, costNanos);
+        put(key, payload, expiresAtMillis);
     }
 
     @Override
@@ -81,22 +103,23 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
      * Waits until the cluster has stored everything that was sent. Keys whose outcome is uncertain are copied again.
      */
     void drain() throws IOException, InterruptedException {
-        writer.drain();
+        pipeline.drain();
         long progressNanos = System.nanoTime();
-        try (Waits.Retries wait = waits.retries(target.data())) {
-            while (writer.hasUncertain()) {
+        try (Waits.Retries wait = context.waits().retries(target.data())) {
+            while (!uncertain.isEmpty()) {
                 if (System.nanoTime() - progressNanos > RETRY_TIMEOUT_NANOS) {
-                    throw new RestoreFailure(target.data() + " has refused keys for a minute; the last error was: "
-                            + writer.lastError());
+                    throw new RestoreFailure(
+                            target.data() + " has refused keys for a minute; the last error was: " + lastError);
                 }
-                wait.onFailure(writer.lastError());
+                wait.onFailure(lastError);
                 // Wait for a transient cause, such as a failover, to pass.
                 TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
                 target.refresh();
-                Set<SourceKey> retries = writer.takeUncertain();
+                Set<SourceKey> retries = uncertain;
+                uncertain = new LinkedHashSet<>();
                 copy(retries);
-                writer.drain();
-                if (writer.uncertainCount() < retries.size()) {
+                pipeline.drain();
+                if (uncertain.size() < retries.size()) {
                     progressNanos = System.nanoTime();
                 }
             }
@@ -173,9 +196,151 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
         }
     }
 
+    /** The kind of a command, which determines how its reply is checked. */
+    enum Kind {
+        /** Replaces the whole key. */
+        VALUE,
+        REPLAY,
+        POP,
+        /** Replies 0 if the key has expired. */
+        PERSIST,
+        /** Replies -2 for a hash field that has expired. */
+        FIELD_TTL,
+        /** PTTL of a key that must have a TTL. */
+        TTL_CHECK;
+
+        static Kind of(Replay replay) {
+            if (!replay.tracked()) {
+                return REPLAY;
+            }
+            return switch (replay.name()) {
+                case "PERSIST" -> PERSIST;
+                case "HPEXPIREAT", "HPERSIST" -> FIELD_TTL;
+                default -> replay.push().isPresent() ? POP : REPLAY;
+            };
+        }
+    }
+
+    record PendingWrite(SourceKey key, Kind kind, ShardNode node) {}
+
+    /** Sets a key in the cluster to its state on the source. */
+    private void put(SourceKey key, byte[] value, long expiresAtMillis) throws IOException {
+        if (value.length == 0 && !databases.canName(key)) {
+            // This was probably not a key, and its name in the cluster belongs to another database, so it must not be
+            // deleted.
+            return;
+        }
+        byte[] name = databases.targetName(key);
+        context.changes().onChange(key);
+        if (value.length == 0) {
+            send(name, key, Kind.VALUE, name.length, UNLINK, name);
+            return;
+        }
+        byte[] payload = target.dialect().adapt(value);
+        target.requireWithinBulkLimit(name, payload.length);
+        send(
+                name,
+                key,
+                Kind.VALUE,
+                payload.length,
+                RESTORE,
+                name,
+                RespWriter.bytes(Long.toString(expiresAtMillis)),
+                payload,
+                ABSTTL,
+                REPLACE);
+    }
+
+    private void send(byte[] name, SourceKey key, Kind kind, long size, byte[]... words) throws IOException {
+        int slot = KeySlot.of(name);
+        ShardNode node = target.owner(slot);
+        stalls.requireProgress(node);
+        pipeline.send(databases.targetDatabase(key.database()), slot, new PendingWrite(key, kind, node), size, words);
+    }
+
+    /** Replays a command of the source. If the cluster rejects or does not know the command, the key is read again. */
+    private void replay(Replay replay) throws IOException {
+        SourceKey key = replay.key();
+        byte[] name = databases.targetName(key);
+        context.changes().onChange(key);
+        popped = Optional.empty();
+        send(name, key, Kind.of(replay), replay.bytes(), replay.renamed(name));
+        if (replay.expires()) {
+            send(name, key, Kind.TTL_CHECK, name.length, PTTL, name);
+        }
+        if (replay.push().isPresent()) {
+            pipeline.drain();
+            Replay push = replay.push().get();
+            if (popped.isPresent() && !large.isStale(key) && !uncertain.contains(key)) {
+                replay(push.withArgument(popped.get()));
+            } else {
+                readAgain(push.key());
+            }
+        }
+    }
+
+    private void readAgain(SourceKey key) {
+        if (!large.invalidate(key)) {
+            uncertain.add(key);
+        }
+    }
+
+    @Override
+    public void onReply(ShardNode node, PendingWrite sent, ServerReply reply) throws IOException {
+        stalls.onReply(node);
+        if (sent.kind() != Kind.VALUE) {
+            onReplayed(sent, reply);
+        } else if (!reply.isError()) {
+            context.keys().incrementAndGet();
+        } else if (RestoreFailure.isUnreadable(reply)) {
+            throw new RestoreFailure("the " + target.data().kind() + "'s servers cannot load the value of the key '"
+                    + KeyText.of(sent.key().name())
+                    + "', probably because they are too old: use servers at least as new as the source");
+        } else if (RestoreFailure.isPermanent(reply)) {
+            throw target.refusal(node, reply);
+        } else {
+            lastError = node + ": " + reply.text();
+            uncertain.add(sent.key());
+        }
+    }
+
+    private void onReplayed(PendingWrite sent, ServerReply reply) {
+        if (reply.isError() || !matchesSource(sent.kind(), reply)) {
+            readAgain(sent.key());
+            return;
+        }
+        if (sent.kind() == Kind.POP) {
+            popped = Optional.of(reply.bytes());
+        }
+        if (sent.kind() != Kind.TTL_CHECK) {
+            context.keys().incrementAndGet();
+        }
+    }
+
+    /**
+     * Returns whether a replayed command had the same effect as on the source. The cluster lags behind, so a key or
+     * field can expire there before the command that extends its TTL arrives.
+     */
+    private static boolean matchesSource(Kind kind, ServerReply reply) {
+        return switch (kind) {
+            case POP -> !reply.isNil();
+            case PERSIST -> reply.integer() == 1;
+            case FIELD_TTL -> reply.elements().stream().noneMatch(field -> field.integer() == NO_SUCH_FIELD);
+            case TTL_CHECK -> reply.integer() >= 0;
+            case VALUE, REPLAY -> true;
+        };
+    }
+
+    @Override
+    public void onLost(PendingWrite pending, boolean sent, IOException cause) {
+        stalls.onLost(pending.node(), cause);
+        lastError = cause.getMessage();
+        uncertain.add(pending.key());
+    }
+
     @Override
     public void close() {
         source.close();
-        writer.close();
+        pipeline.close();
     }
 }

@@ -3,7 +3,6 @@ package io.slotkeeper.transfer.importer;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeLink;
-import io.slotkeeper.transfer.node.RefusedByNodeException;
 import io.slotkeeper.transfer.rdb.DumpPayload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,10 +39,13 @@ final class KeyReader {
         /**
          * Receives one value.
          *
+         * @param payload the value as {@code DUMP} returns it; empty if the key does not exist
+         * @param expiresAtMillis the expiry time in milliseconds since 1970; 0 for none
          * @param offset the value contains all writes up to this replication offset
          * @param costNanos how long the source took to serialize the group
          */
-        void onValue(SourceKey key, KeyState state, long offset, long costNanos) throws IOException;
+        void onValue(SourceKey key, byte[] payload, long expiresAtMillis, long offset, long costNanos)
+                throws IOException;
 
         /** Reports that the values of these keys contain no write after this offset. */
         void onGroupEnd(List<SourceKey> keys, long offset);
@@ -133,10 +135,7 @@ final class KeyReader {
     }
 
     private ServerReply replication(NodeLink link) throws IOException {
-        ServerReply replication = link.read();
-        if (replication.isError()) {
-            throw new RefusedByNodeException(link.node(), "INFO", replication);
-        }
+        ServerReply replication = link.requireSuccess("INFO", link.read());
         source.history().check(replication);
         source.history().advanceTo(replication.infoNumber(OFFSET));
         return replication;
@@ -145,27 +144,22 @@ final class KeyReader {
     private void deliver(NodeLink link, SourceKey key, long offset, long costNanos, Receiver receiver)
             throws IOException {
         long startNanos = System.nanoTime();
-        KeyState state = state(link, key, link.read(), link.read(), link.read());
-        averageBytes += 0.1 * (state.payload().length - averageBytes);
+        ServerReply time = link.read();
+        ServerReply ttl = link.read();
+        ServerReply dump = link.read();
+        for (ServerReply answer : List.of(time, ttl, dump)) {
+            SourceReader.requireNoError(link, "DUMP", key, answer);
+        }
+        // A key that expires within this millisecond must not become persistent.
+        long expires = dump.isNil() || ttl.integer() < 0 ? 0 : millis(time) + Math.max(1, ttl.integer());
+        byte[] payload = DumpPayload.portable(dump.bytes());
+        averageBytes += 0.1 * (payload.length - averageBytes);
         try {
-            receiver.onValue(key, state, offset, costNanos + System.nanoTime() - startNanos);
+            receiver.onValue(key, payload, expires, offset, costNanos + System.nanoTime() - startNanos);
         } catch (IOException e) {
             // Wrap the exception, so that a failure of the cluster is not retried as a failure of the source.
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static KeyState state(NodeLink link, SourceKey key, ServerReply time, ServerReply ttl, ServerReply dump)
-            throws IOException {
-        for (ServerReply answer : List.of(time, ttl, dump)) {
-            SourceReader.requireNoError(link, "DUMP", key, answer);
-        }
-        if (dump.isNil()) {
-            return KeyState.absent();
-        }
-        // A key that expires within this millisecond must not become persistent.
-        long expires = ttl.integer() < 0 ? 0 : millis(time) + Math.max(1, ttl.integer());
-        return new KeyState(DumpPayload.portable(dump.bytes()), expires);
     }
 
     /** Converts a reply to {@code TIME} into milliseconds since 1970. */

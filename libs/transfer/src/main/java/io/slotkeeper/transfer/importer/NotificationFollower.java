@@ -2,20 +2,25 @@ package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.resp.ServerReply;
-import io.slotkeeper.transfer.node.NodeAccess;
+import io.slotkeeper.transfer.node.NodeLink;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Follows a server that refuses {@code PSYNC}, as managed services do. It lists the keys with {@code SCAN}, and learns
- * of changes from keyspace notifications. In both cases it then reads the key's current value.
+ * of changes from keyspace notifications. In both cases it then reads the key's current value. Modules need
+ * not send notifications, so {@code CLIENT TRACKING} is enabled too on a server with modules.
  */
-final class NotificationFollower implements Follower, NotificationChannel.Listener {
+final class NotificationFollower extends Follower {
     private static final String EVENTS_SETTING = "notify-keyspace-events";
 
     private static final long IDLE_SLEEP_MILLIS = 20;
@@ -23,19 +28,17 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
     private static final int ENTRY_BYTES = 100;
 
     private static final long MAX_CHANGED_BYTES = Runtime.getRuntime().maxMemory() / 8;
+    private static final String CHANNEL_PREFIX = "__keyspace@";
+    private static final String KEY_SEPARATOR = "__:";
+    /** Matches any module except {@code lua}, as which Valkey 9.1 lists its own scripting engine. */
+    private static final Pattern MODULE = Pattern.compile("module:name=(?!lua,)");
 
-    private final SourceNode node;
-    private final NodeAccess access;
-    private final Databases databases;
-    private final Consumer<String> listener;
-    private final SourceReader control;
-    private final LargeKeys large = new LargeKeys();
-    private final SourceReader reader;
-    private final KeyCopier copier;
-    private final FunctionCopier functions;
-    private final boolean notificationsAssured;
-    private final UnnotifiedWrites flushes = UnnotifiedWrites.ofDatabases();
-    private final UnnotifiedWrites moduleWrites = UnnotifiedWrites.ofModules();
+    private final UnnotifiedWrites flushes = new UnnotifiedWrites("flushall|flushdb|swapdb");
+    /** The write commands of the modules that come with Redis 8: vector sets, and the probabilistic types. */
+    private final UnnotifiedWrites moduleWrites = new UnnotifiedWrites(
+            "vadd|vrem|vsetattr|(?:bf|cf|cms|topk|tdigest)\\."
+                    + "(?:add|addnx|create|del|incrby|initbydim|initbyprob|insert|insertnx|loadchunk|madd|merge|reserve|reset)");
+
     private Set<SourceKey> changed = new LinkedHashSet<>();
     /** The changed names whose database is unknown. Each is stored as a key of database 0. */
     private Set<SourceKey> changedAnywhere = new LinkedHashSet<>();
@@ -45,14 +48,17 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
     private SlotSet slotsToCopy = SlotSet.all();
     private long changedBytes;
     private boolean copying;
-    private NotificationChannel channel;
+    /** The subscription; null once it is lost. One thread reads it, and one thread at a time sends. */
+    private NodeLink channel;
+    /** Whether the subscription has tracking, so that changes by modules are reported even without a notification. */
+    private boolean tracking;
+
     private long sentBarrier;
     /** All notifications up to this barrier have been received. */
     private long receivedBarrier;
 
     private boolean warnedAboutModules;
     private volatile long appliedBarrier = -1;
-    private volatile boolean closed;
 
     /**
      * Subscribes to the server's notifications.
@@ -61,16 +67,7 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
      */
     NotificationFollower(ImportContext context, SourceServers servers, SourceNode node)
             throws IOException, InterruptedException {
-        ImportOptions options = context.options();
-        this.node = node;
-        this.access = options.access();
-        this.databases = options.databases();
-        this.listener = options.listener();
-        this.control = servers.reader(node);
-        this.reader = servers.reader(node);
-        this.copier = new KeyCopier(context, reader, large);
-        this.functions = new FunctionCopier(reader, context.target(), listener);
-        this.notificationsAssured = options.managed().notifies();
+        super(context, servers, node);
         enableNotifications();
         detectUnnotifiedWrites();
         subscribe();
@@ -81,7 +78,7 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
      * reset the setting, and changes since then were not reported.
      */
     private void enableNotifications() throws IOException, InterruptedException {
-        if (notificationsAssured) {
+        if (context.options().managed().notifies()) {
             return;
         }
         ServerReply present = control.ask("CONFIG", "GET", EVENTS_SETTING);
@@ -99,24 +96,33 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
     }
 
     private void subscribe() throws IOException {
-        NotificationChannel link = NotificationChannel.open(node.address(), access);
-        synchronized (this) {
-            channel = link;
-        }
-        Thread thread = new Thread(() -> readNotifications(link), "import-notices");
-        thread.setDaemon(true);
-        thread.start();
+        NodeLink link = NodeLink.open(node.address(), context.options().access())
+                .prepare(opened -> {
+                    boolean tracks =
+                            MODULE.matcher(opened.ask("INFO", "modules").text()).find() && tryEnableTracking(opened);
+                    opened.require("PSUBSCRIBE", CHANNEL_PREFIX + "*" + KEY_SEPARATOR + "*");
+                    if (tracks) {
+                        // The reply arrives among the notifications, and is ignored.
+                        opened.tell("SUBSCRIBE", "__redis__:invalidate");
+                    }
+                    opened.expectIdleReads();
+                    synchronized (this) {
+                        channel = opened;
+                        tracking = tracks;
+                    }
+                });
+        Thread.ofPlatform().name("import-notices").daemon().start(() -> readNotifications(link));
     }
 
-    private void readNotifications(NotificationChannel link) {
+    private void readNotifications(NodeLink link) {
         try {
             while (!closed) {
-                link.read(this);
+                onMessage(link.read().elements());
             }
         } catch (IOException e) {
             link.close();
             if (!closed) {
-                listener.accept("Lost the notification connection to " + node.address() + " (" + e.getMessage()
+                context.report("Lost the notification connection to " + node.address() + " (" + e.getMessage()
                         + "). All keys will be copied again, unless the source has lost data.");
                 synchronized (this) {
                     channel = null;
@@ -125,17 +131,55 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
         }
     }
 
-    @Override
-    public synchronized void changed(SourceKey key) {
-        seenDatabases.add(key.database());
-        if (databases.isImported(key.database()) && databases.selects(key)) {
-            enqueue(changed, key);
+    private static boolean tryEnableTracking(NodeLink link) throws IOException {
+        long self = link.ask("CLIENT", "ID").integer();
+        return self >= 0
+                && !link.ask("CLIENT", "TRACKING", "ON", "BCAST", "REDIRECT", Long.toString(self))
+                        .isError();
+    }
+
+    private synchronized void onMessage(List<ServerReply> words) {
+        switch (words.isEmpty() ? "" : words.get(0).text()) {
+            case "pmessage" -> changed(keyOf(words.get(2).bytes()));
+            // A tracking message does not name the database.
+            case "message" ->
+                words.get(2).elements().forEach(name -> enqueue(changedAnywhere, new SourceKey(0, name.bytes())));
+            case "pong" ->
+                receivedBarrier = Math.max(receivedBarrier, words.get(1).integer());
+            default -> {
+                // The reply to SUBSCRIBE.
+            }
         }
     }
 
-    @Override
-    public synchronized void changedInAnyDatabase(byte[] name) {
-        enqueue(changedAnywhere, new SourceKey(0, name));
+    private static SourceKey keyOf(byte[] channel) {
+        int at = CHANNEL_PREFIX.length();
+        int database = 0;
+        while (channel[at] != '_') {
+            database = 10 * database + channel[at++] - '0';
+        }
+        return new SourceKey(database, Arrays.copyOfRange(channel, at + KEY_SEPARATOR.length(), channel.length));
+    }
+
+    /**
+     * Sends a {@code PING} as a barrier. Its reply arrives after the notifications of all writes that the server has
+     * acknowledged, because the server sends tracking messages at the end of each event loop iteration.
+     */
+    private synchronized void sendBarrier() {
+        try {
+            channel.tell("PING", Long.toString(sentBarrier));
+        } catch (IOException e) {
+            // The reading thread notices the closed connection and reports the failure.
+            channel.close();
+        }
+    }
+
+    private synchronized void changed(SourceKey key) {
+        seenDatabases.add(key.database());
+        if (context.databases().isImported(key.database())
+                && context.databases().selects(key)) {
+            enqueue(changed, key);
+        }
     }
 
     /** Queues a changed key. Falls back to a copy of all keys when the queued names would fill the heap. */
@@ -152,18 +196,7 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
     }
 
     @Override
-    public synchronized void onBarrier(long barrier) {
-        receivedBarrier = Math.max(receivedBarrier, barrier);
-    }
-
-    @Override
-    public void run() throws IOException, InterruptedException {
-        try (copier) {
-            work();
-        }
-    }
-
-    private void work() throws IOException, InterruptedException {
+    void run() throws IOException, InterruptedException {
         while (!closed) {
             long barrier;
             Set<SourceKey> keys;
@@ -172,7 +205,7 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
             synchronized (this) {
                 for (int database : seenDatabases) {
                     // Throws for an unexpected database.
-                    databases.includes(database);
+                    context.databases().includes(database);
                 }
                 barrier = receivedBarrier;
                 keys = changed;
@@ -186,7 +219,7 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
             }
             if (!slots.isEmpty()) {
                 copier.copyAll(slots);
-                functions.copyAgain();
+                copyFunctions(true);
                 synchronized (this) {
                     copying = false;
                 }
@@ -208,16 +241,16 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
         }
         Set<Integer> numbers = new HashSet<>(reader.databases());
         synchronized (this) {
-            seenDatabases.stream().filter(databases::isImported).forEach(numbers::add);
+            seenDatabases.stream().filter(context.databases()::isImported).forEach(numbers::add);
         }
         return numbers.stream()
                 .flatMap(database -> names.stream().map(key -> new SourceKey(database, key.name())))
-                .filter(databases::selects)
+                .filter(context.databases()::selects)
                 .toList();
     }
 
     @Override
-    public synchronized boolean isInitialCopyDone() {
+    synchronized boolean isInitialCopyDone() {
         return slotsToCopy.isEmpty() && !copying;
     }
 
@@ -230,7 +263,7 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
             copyAgain(SlotSet.all());
             if (!warnedAboutModules) {
                 warnedAboutModules = true;
-                listener.accept(
+                context.report(
                         node.address()
                                 + " does not report which vector sets, filters or sketches change, so all keys are copied repeatedly."
                                 + " Stop the clients that write to them before the cutover, or allow CLIENT ID and CLIENT TRACKING.");
@@ -239,11 +272,11 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
     }
 
     private synchronized boolean tracks() {
-        return channel != null && channel.tracks();
+        return channel != null && tracking;
     }
 
     @Override
-    public CatchUpPoint checkpoint() throws IOException, InterruptedException {
+    CatchUpPoint checkpoint() throws IOException, InterruptedException {
         control.history().check(control.ask("INFO", "replication"));
         detectUnnotifiedWrites();
         enableNotifications();
@@ -252,14 +285,14 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
                 subscribe();
                 slotsToCopy = SlotSet.all();
             }
-            NotificationChannel link = channel;
+            NodeLink link = channel;
             long barrier = ++sentBarrier;
-            channel.sendBarrier(sentBarrier);
+            sendBarrier();
             return () -> state(link, barrier);
         }
     }
 
-    private synchronized CatchUpPoint.State state(NotificationChannel link, long barrier) {
+    private synchronized CatchUpPoint.State state(NodeLink link, long barrier) {
         if (!link.equals(channel)) {
             return CatchUpPoint.State.STALE;
         }
@@ -267,27 +300,7 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
     }
 
     @Override
-    public Set<SourceKey> staleKeys() {
-        return copier.staleKeys();
-    }
-
-    @Override
-    public void setUrgent(boolean on) {
-        large.setUrgent(on);
-    }
-
-    @Override
-    public long persistentKeys() throws IOException, InterruptedException {
-        return control.persistentKeys();
-    }
-
-    @Override
-    public void requireReceivesAllWrites() throws IOException, InterruptedException {
-        control.requireReceivesAllWrites();
-    }
-
-    @Override
-    public synchronized void copyAgain(SlotSet slots) {
+    synchronized void copyAgain(SlotSet slots) {
         slotsToCopy = slotsToCopy.union(slots);
     }
 
@@ -296,9 +309,9 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
      * out.
      */
     @Override
-    public synchronized void tick() {
+    synchronized void tick() {
         if (channel != null) {
-            channel.sendBarrier(sentBarrier);
+            sendBarrier();
         }
     }
 
@@ -310,6 +323,29 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
             if (channel != null) {
                 channel.close();
             }
+        }
+    }
+
+    /**
+     * Detects commands that change keys without a keyspace notification. Only {@code INFO commandstats} shows that such a
+     * command has run. Used by one thread.
+     */
+    private static final class UnnotifiedWrites {
+        private final Pattern counts;
+        private Optional<Map<String, String>> calls = Optional.empty();
+
+        UnnotifiedWrites(String names) {
+            this.counts = Pattern.compile("cmdstat_(" + names + "):calls=([1-9][0-9]*)", Pattern.CASE_INSENSITIVE);
+        }
+
+        /** Records the server's call counts, and returns whether they have changed since the last call. */
+        boolean update(ServerReply commandStats) {
+            Map<String, String> current = counts.matcher(commandStats.text())
+                    .results()
+                    .collect(Collectors.toMap(count -> count.group(1), count -> count.group(2), String::concat));
+            boolean changed = calls.filter(before -> !before.equals(current)).isPresent();
+            calls = Optional.of(current);
+            return changed;
         }
     }
 }

@@ -51,8 +51,4 @@ record Replay(
         longer.add(argument);
         return new Replay(key, longer, keyIndex, tracked, expires, push);
     }
-
-    Replay followedBy(Replay next) {
-        return new Replay(key, command, keyIndex, tracked, expires, Optional.of(next));
-    }
 }

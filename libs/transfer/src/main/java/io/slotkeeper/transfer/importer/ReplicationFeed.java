@@ -58,7 +58,9 @@ final class ReplicationFeed implements Closeable {
             if (EXPIRING_FIELDS.matcher(link.ask("INFO", "keyspace").text()).find()) {
                 FullSync.acceptValkeyFormat(link);
             }
-            this.fullSync = startFullSync();
+            // A server that sends keepalives may take any time for the snapshot and for the RDB, because a large save
+            // can take an hour. Both waits are therefore reported instead of limited.
+            this.fullSync = access.waits().during(node + " to start a full sync", () -> FullSync.start(link));
         } catch (IOException | RuntimeException e) {
             link.close();
             throw e;
@@ -66,19 +68,6 @@ final class ReplicationFeed implements Closeable {
         this.receivedOffset = fullSync.offset();
         this.currentReplicationId = fullSync.replicationId();
         imported.onFullSync(fullSync.replicationId(), fullSync.offset());
-    }
-
-    /**
-     * Requests the snapshot. A server that sends keepalives may take any time for it and for the RDB, because a large
-     * save can take an hour. Both waits are therefore reported instead of limited.
-     */
-    private FullSync startFullSync() throws IOException {
-        Waits.Wait wait = access.waits().begin(node + " to start a full sync");
-        try {
-            return FullSync.start(link);
-        } finally {
-            wait.end();
-        }
     }
 
     /**
@@ -90,9 +79,7 @@ final class ReplicationFeed implements Closeable {
     static ReplicationFeed start(ShardNode node, NodeAccess access, SourceHistory imported, Path directory)
             throws IOException {
         ReplicationFeed feed = new ReplicationFeed(node, access, imported, directory);
-        Thread thread = new Thread(feed::run, "import-feed");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("import-feed").daemon().start(feed::run);
         return feed;
     }
 
@@ -129,16 +116,13 @@ final class ReplicationFeed implements Closeable {
         } catch (IOException e) {
             rdb.end(e);
             return;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return;
         } finally {
             saving.end();
         }
         try {
             // After a diskless sync, the server waits for an acknowledgement before it sends the stream.
             online = true;
-            acknowledge(link);
+            link.tell("REPLCONF", "ACK", "0");
             while (!closed) {
                 copyStream(stream.output());
                 resume();
@@ -151,14 +135,6 @@ final class ReplicationFeed implements Closeable {
         }
     }
 
-    private static void acknowledge(NodeLink link) throws IOException {
-        link.send(
-                "REPLCONF".getBytes(StandardCharsets.US_ASCII),
-                "ACK".getBytes(StandardCharsets.US_ASCII),
-                "0".getBytes(StandardCharsets.US_ASCII));
-        link.flush();
-    }
-
     /**
      * Sends a keepalive acknowledgement. Call it about once a second, or the server periodically drops the connection.
      *
@@ -169,7 +145,7 @@ final class ReplicationFeed implements Closeable {
     void keepAlive() {
         if (online && (acksAreHarmless || !streaming)) {
             try {
-                acknowledge(link);
+                link.tell("REPLCONF", "ACK", "0");
             } catch (IOException e) {
                 // The reading thread notices the failure and reconnects.
                 return;
@@ -227,11 +203,7 @@ final class ReplicationFeed implements Closeable {
 
     private boolean requestPartialResync() throws IOException {
         link.require("REPLCONF", "capa", "eof", "capa", "psync2");
-        link.send(
-                "PSYNC".getBytes(StandardCharsets.US_ASCII),
-                currentReplicationId.getBytes(StandardCharsets.US_ASCII),
-                Long.toString(receivedOffset + 1).getBytes(StandardCharsets.US_ASCII));
-        link.flush();
+        link.tell("PSYNC", currentReplicationId, Long.toString(receivedOffset + 1));
         String reply = "";
         while (reply.isEmpty()) {
             reply = new String(link.readLine(), StandardCharsets.UTF_8);

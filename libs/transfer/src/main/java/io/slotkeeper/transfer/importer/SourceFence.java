@@ -1,13 +1,17 @@
 package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.core.protocol.FenceValue;
+import io.slotkeeper.core.safety.HistoryMarker;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
+import io.slotkeeper.transfer.node.RefusedByNodeException;
 import io.slotkeeper.transfer.node.ShardNode;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,15 +47,18 @@ final class SourceFence implements Closeable {
     private static final long MANAGED_WATCH_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long POLL_MILLIS = 50;
+    private static final String AGENT_CONNECTION = " name=slotkeeper-agent ";
 
     private final Map<ShardNode, String> previousValues = new LinkedHashMap<>();
     /** The servers whose {@code min-replicas-max-lag} is 0. That disables the fence, so it is raised meanwhile. */
     private final Set<ShardNode> zeroMaxLag = new HashSet<>();
 
-    private final FenceConnections servers;
     private final Set<ShardNode> managed = new HashSet<>();
     private final List<ShardNode> primaries = new ArrayList<>();
     private State state = State.OPEN;
+    private final NodeAccess access;
+    private final Map<ShardNode, NodeLink> links = new HashMap<>();
+    private final Map<ShardNode, String> runIds = new HashMap<>();
 
     private enum State {
         OPEN,
@@ -60,7 +67,7 @@ final class SourceFence implements Closeable {
     }
 
     private SourceFence(NodeAccess access) {
-        this.servers = new FenceConnections(access);
+        this.access = access;
     }
 
     /** Throws unless every server lets the import change its settings. No setting is changed. */
@@ -92,7 +99,7 @@ final class SourceFence implements Closeable {
         SourceFence fence = new SourceFence(access);
         try {
             for (SourceNode node : nodes) {
-                if (ManagedSource.isManaged(node, fence.servers.link(node.address()))) {
+                if (isManaged(node, fence.link(node.address()))) {
                     fence.managed.add(node.address());
                     fence.addReplicasOf(node.address(), listener);
                 }
@@ -107,14 +114,13 @@ final class SourceFence implements Closeable {
     }
 
     private void addReplicasOf(ShardNode primary, Consumer<String> listener) throws IOException {
-        ServerReply replication = servers.require(primary, "INFO", "replication");
+        ServerReply replication = require(primary, "INFO", "replication");
         Matcher found = REPLICA.matcher(replication.text());
         while (found.find()) {
             ShardNode replica = new ShardNode("", found.group(1), Integer.parseInt(found.group(2)));
             try {
                 // Seen from this host, the address may belong to another server.
-                String replicationId =
-                        servers.require(replica, "INFO", "replication").infoField("master_replid");
+                String replicationId = require(replica, "INFO", "replication").infoField("master_replid");
                 if (!replicationId.equals(replication.infoField("master_replid"))) {
                     throw new IOException("the server at that address does not replicate " + primary);
                 }
@@ -127,8 +133,24 @@ final class SourceFence implements Closeable {
         }
     }
 
+    /**
+     * Recognizes a server that Slotkeeper manages. In a cluster, Slotkeeper turns off the server's own failover. In a group it changes no telling setting, so either
+     * of two signs counts: the history marker, which needs Redis 7, and the agent's connection, which may be down.
+     */
+    static boolean isManaged(SourceNode node, NodeLink link) throws IOException {
+        if (node.clustered()) {
+            return link.ask("CONFIG", "GET", "cluster-replica-no-failover")
+                    .configValue()
+                    .equals("yes");
+        }
+        return !link.ask("FUNCTION", "LIST", "LIBRARYNAME", HistoryMarker.LIBRARY)
+                        .elements()
+                        .isEmpty()
+                || link.ask("CLIENT", "LIST", "TYPE", "normal").text().contains(AGENT_CONNECTION);
+    }
+
     private void add(ShardNode node) throws IOException {
-        NodeLink link = servers.link(node);
+        NodeLink link = link(node);
         String current = link.ask("CONFIG", "GET", MIN_REPLICAS_SETTING).configValue();
         if (current.isEmpty()) {
             throw configRefused(node);
@@ -223,18 +245,15 @@ final class SourceFence implements Closeable {
     }
 
     private synchronized void requireWritesRefused(ShardNode node) throws IOException {
-        String setting =
-                servers.require(node, "CONFIG", "GET", MIN_REPLICAS_SETTING).configValue();
+        String setting = require(node, "CONFIG", "GET", MIN_REPLICAS_SETTING).configValue();
         long required = setting.matches("[0-9]{1,9}") ? Long.parseLong(setting) : 0;
         if (managed.contains(node) && FenceValue.isFence(setting)) {
             required = FenceValue.requiredReplicas(setting);
         }
-        long replicas = servers.require(node, "INFO", "replication").infoNumber("min_slaves_good_slaves");
+        long replicas = require(node, "INFO", "replication").infoNumber("min_slaves_good_slaves");
         if (required < FenceValue.CUT_OVER
                 || replicas >= required
-                || servers.require(node, "CONFIG", "GET", MAX_LAG_SETTING)
-                        .configValue()
-                        .equals("0")) {
+                || require(node, "CONFIG", "GET", MAX_LAG_SETTING).configValue().equals("0")) {
             throw new IOException(node + " accepts writes again, because something has reset its "
                     + MIN_REPLICAS_SETTING + ". Prevent that, or stop all writers and add --writers-stopped");
         }
@@ -262,17 +281,53 @@ final class SourceFence implements Closeable {
     }
 
     private void set(ShardNode node, String replicas) throws IOException {
-        servers.require(node, "CONFIG", "SET", MIN_REPLICAS_SETTING, replicas);
+        require(node, "CONFIG", "SET", MIN_REPLICAS_SETTING, replicas);
     }
 
     private void setMaxLagIfZeroBefore(ShardNode node, String seconds) throws IOException {
         if (zeroMaxLag.contains(node)) {
-            servers.require(node, "CONFIG", "SET", MAX_LAG_SETTING, seconds);
+            require(node, "CONFIG", "SET", MAX_LAG_SETTING, seconds);
+        }
+    }
+
+    /**
+     * Returns the connection to a server.
+     *
+     * @throws IOException if the server has restarted since its first connection; it may now have a boot guard, which a
+     *     lifted fence would remove
+     */
+    private NodeLink link(ShardNode node) throws IOException {
+        NodeLink link = links.get(node);
+        if (link == null) {
+            link = NodeLink.open(node, access).prepare(opened -> {
+                String runId = SourceHistory.runId(opened);
+                if (!runIds.computeIfAbsent(node, first -> runId).equals(runId)) {
+                    throw new IOException(node + " has restarted during the cutover");
+                }
+            });
+            links.put(node, link);
+        }
+        return link;
+    }
+
+    /**
+     * Runs an idempotent command, and repeats it once if the server has closed the connection. A switchover of a group
+     * closes all client connections of the old primary, whose fence must still be checked or lifted afterwards.
+     */
+    private ServerReply require(ShardNode node, String... words) throws IOException {
+        NodeLink link = link(node);
+        try {
+            return link.require(words);
+        } catch (RefusedByNodeException | SocketTimeoutException e) {
+            throw e;
+        } catch (IOException e) {
+            links.remove(node).close();
+            return link(node).require(words);
         }
     }
 
     @Override
     public synchronized void close() {
-        servers.close();
+        links.values().forEach(NodeLink::close);
     }
 }

@@ -15,7 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Discovers the writable servers behind an address: a standalone server, the primary of a Sentinel group, or all
@@ -23,11 +25,14 @@ import java.util.Set;
  * named may fail or leave. Used by one thread.
  */
 final class SourceFinder {
+    private static final long DISCOVERY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private final ImportOptions options;
     /** The nodes of the cluster, or the Sentinels of the group. Seeds that have failed come last. */
     private final Set<ShardNode> seeds = new LinkedHashSet<>();
     /** The slots that a source cluster is known to serve. */
     private SlotSet served = SlotSet.empty();
+
+    private Optional<DiscoveryFailure> lastFailure = Optional.empty();
 
     SourceFinder(ImportOptions options) {
         this.options = options;
@@ -45,6 +50,49 @@ final class SourceFinder {
             check(node);
         }
         return nodes;
+    }
+
+    /** The latest discovery failure, and the time since which discovery has been failing. */
+    private record DiscoveryFailure(IOException cause, long sinceNanos) {}
+
+    /** Returns the source's current primaries if discovery succeeds and they differ from the followed ones. */
+    Optional<List<SourceNode>> successorsOf(List<SourceNode> followed) {
+        return discover().filter(current -> !current.equals(followed));
+    }
+
+    /** Returns whether discovery succeeds and confirms the followed servers. Otherwise writes may bypass them. */
+    boolean confirms(List<SourceNode> followed) {
+        return discover().filter(followed::equals).isPresent();
+    }
+
+    /** Returns whether the last discovery failed, as it may for a while during a failover of the source. */
+    boolean isDiscoveryFailing() {
+        return lastFailure.isPresent();
+    }
+
+    /** Throws if discovery has been failing for a minute. */
+    void throwIfTimedOut() throws IOException {
+        Optional<IOException> cause = lastFailure
+                .filter(failure -> System.nanoTime() - failure.sinceNanos() > DISCOVERY_TIMEOUT_NANOS)
+                .map(DiscoveryFailure::cause);
+        if (cause.isPresent()) {
+            throw new IOException(
+                    "the source's current primaries could not be determined for a minute ("
+                            + cause.get().getMessage() + ")",
+                    cause.get());
+        }
+    }
+
+    private Optional<List<SourceNode>> discover() {
+        try {
+            List<SourceNode> current = find();
+            lastFailure = Optional.empty();
+            return Optional.of(current);
+        } catch (IOException e) {
+            lastFailure = Optional.of(new DiscoveryFailure(
+                    e, lastFailure.map(DiscoveryFailure::sinceNanos).orElseGet(System::nanoTime)));
+            return Optional.empty();
+        }
     }
 
     private List<SourceNode> queryAnySeed() throws IOException {

@@ -39,14 +39,7 @@ final class SourceHistory {
 
     /** Connects to the server and checks it. */
     NodeLink connect(ShardNode node, NodeAccess access) throws IOException {
-        NodeLink link = NodeLink.open(node, access);
-        try {
-            check(runId(link), link.require("INFO", "replication"));
-            return link;
-        } catch (IOException e) {
-            link.close();
-            throw e;
-        }
+        return NodeLink.open(node, access).prepare(link -> check(runId(link), link.require("INFO", "replication")));
     }
 
     /**

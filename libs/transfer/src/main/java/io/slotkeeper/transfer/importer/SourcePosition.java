@@ -3,7 +3,7 @@ package io.slotkeeper.transfer.importer;
 import io.slotkeeper.resp.ServerReply;
 
 /**
- * The position up to which the data of one source server has been imported.
+ * The position up to which the data of one source server has been imported. The import marker stores it as JSON.
  *
  * @param address the address of the server, for messages
  * @param runId identifies the server process

@@ -10,6 +10,7 @@ import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
 import io.slotkeeper.transfer.node.Waits;
+import io.slotkeeper.transfer.storage.Watchdog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 
 /**
  * Holds the connections to one source server. A lost connection is reopened, provided that the server still has its
@@ -31,6 +34,8 @@ final class SourceReader implements Closeable {
     private static final int SCAN_COUNT = 1000;
     private static final long RETRY_DELAY_MILLIS = 200;
     private static final long RETRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final Pattern KEYSPACE_LINE =
+            Pattern.compile("db([0-9]{1,9}):keys=([0-9]{1,18}),expires=([0-9]{1,18})");
 
     private final SourceNode node;
     private final NodeAccess access;
@@ -38,11 +43,6 @@ final class SourceReader implements Closeable {
     private final Databases databases;
     private final Map<Integer, NodeLink> links = new HashMap<>();
     private final Set<Integer> usedDatabases = new TreeSet<>(Set.of(0));
-
-    /** A request that can be repeated. */
-    interface Request<T> {
-        T run() throws IOException;
-    }
 
     SourceReader(SourceNode node, NodeAccess access, SourceHistory history, Databases databases) {
         this.node = node;
@@ -65,9 +65,7 @@ final class SourceReader implements Closeable {
             throw new MovedException("the key '" + KeyText.of(key.name()) + "' has moved from " + link.node()
                     + " to another server of the source: do not migrate the source's slots during the import");
         }
-        if (reply.isError()) {
-            throw new RefusedByNodeException(link.node(), command, reply);
-        }
+        link.requireSuccess(command, reply);
     }
 
     /**
@@ -156,7 +154,22 @@ final class SourceReader implements Closeable {
 
     /** Returns the number of keys without a TTL in the imported databases. */
     long persistentKeys() throws IOException, InterruptedException {
-        return KeyCounts.persistent(ask("INFO", "keyspace"), databases::isImported);
+        return persistentKeys(ask("INFO", "keyspace"), databases::isImported);
+    }
+
+    /**
+     * Counts the keys without a TTL. Keys with a TTL expire at slightly different times on the two sides, so their numbers
+     * cannot be compared.
+     *
+     * @param keyspace a reply to {@code INFO keyspace}
+     */
+    static long persistentKeys(ServerReply keyspace, IntPredicate databases) {
+        return KEYSPACE_LINE
+                .matcher(keyspace.text())
+                .results()
+                .filter(line -> databases.test(Integer.parseInt(line.group(1))))
+                .mapToLong(line -> Long.parseLong(line.group(2)) - Long.parseLong(line.group(3)))
+                .sum();
     }
 
     /** Like {@link #ask}, but without retries. Returns empty if the request fails. */
@@ -192,13 +205,11 @@ final class SourceReader implements Closeable {
             throw new RestoreFailure(
                     "the source " + link.node() + " has no database " + database + ": " + reply.text());
         }
-        if (reply.isError()) {
-            throw new RefusedByNodeException(link.node(), "SELECT", reply);
-        }
+        link.requireSuccess("SELECT", reply);
     }
 
     /** Runs a request, and retries it for up to a minute while the server or the network fails. */
-    <T> T withRetries(Request<T> request) throws IOException, InterruptedException {
+    <T> T withRetries(Watchdog.Step<T> request) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + RETRY_TIMEOUT_NANOS;
         try (Waits.Retries retries = access.waits().retries(node.address())) {
             while (true) {

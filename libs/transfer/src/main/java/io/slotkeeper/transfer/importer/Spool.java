@@ -1,5 +1,6 @@
 package io.slotkeeper.transfer.importer;
 
+import io.slotkeeper.transfer.storage.BulkInput;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,20 +59,16 @@ final class Spool implements Closeable {
 
             @Override
             public void write(byte[] bytes, int from, int count) throws IOException {
-                append(bytes, from, count);
+                try {
+                    store(bytes, from, count);
+                } catch (IOException e) {
+                    throw new IOException(
+                            "incoming data cannot be buffered in " + directory + " (" + e.getMessage()
+                                    + "): choose a directory with more free space with --buffer",
+                            e);
+                }
             }
         };
-    }
-
-    private void append(byte[] bytes, int from, int count) throws IOException {
-        try {
-            store(bytes, from, count);
-        } catch (IOException e) {
-            throw new IOException(
-                    "incoming data cannot be buffered in " + directory + " (" + e.getMessage()
-                            + "): choose a directory with more free space with --buffer",
-                    e);
-        }
     }
 
     private synchronized void store(byte[] bytes, int from, int count) throws IOException {
@@ -97,12 +94,7 @@ final class Spool implements Closeable {
 
     /** Returns a stream that reads from the spool, and blocks for more bytes until the input ends. */
     InputStream input() {
-        return new InputStream() {
-            @Override
-            public int read() throws IOException {
-                byte[] one = new byte[1];
-                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-            }
+        return new BulkInput() {
 
             @Override
             public int read(byte[] into, int from, int count) throws IOException {

@@ -4,26 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
-/** A command of the replication stream. Callers must not modify its arguments. */
-final class StreamCommand {
-    private final List<byte[]> words;
-    private final long position;
-
-    /**
-     * @param position the replication offset at the end of the command
-     */
-    StreamCommand(List<byte[]> words, long position) {
-        this.words = words;
-        this.position = position;
-    }
-
-    List<byte[]> words() {
-        return words;
-    }
-
-    long position() {
-        return position;
-    }
+/**
+ * A command of the replication stream. Callers must not modify its arguments.
+ *
+ * @param position the replication offset at the end of the command
+ */
+record StreamCommand(List<byte[]> words, long position) {
 
     int length() {
         return words.size();

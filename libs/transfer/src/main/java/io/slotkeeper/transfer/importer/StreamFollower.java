@@ -2,16 +2,12 @@ package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.resp.ServerReply;
-import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.rdb.RdbKey;
 import io.slotkeeper.transfer.rdb.RdbReader;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 
 /**
  * Follows a server by replication, like a replica.
@@ -23,21 +19,11 @@ import java.util.function.Consumer;
  * resync   if a partial resync is impossible, run another full sync and delete the keys that the server no longer has
  * </pre>
  */
-final class StreamFollower implements Follower {
+final class StreamFollower extends Follower {
     private static final long READ_TIMEOUT_MILLIS = 20;
     private static final int MAX_FAILED_SYNCS = 5;
 
-    private final SourceNode node;
-    private final NodeAccess access;
-    private final Databases databases;
-    private final Path directory;
-    private final Consumer<String> listener;
-    private final SourceReader control;
-    private final FunctionCopier functions;
-    private final LargeKeys large = new LargeKeys();
-    private final CommandKeys commandKeys;
-    private final SourceReader reader;
-    private final KeyCopier copier;
+    private final CommandKeys commandKeys = new CommandKeys(reader::ask);
     private final AtomicReference<SlotSet> slotsToCopy = new AtomicReference<>(SlotSet.empty());
     private volatile ReplicationFeed feed;
     private boolean mayHaveSurplus;
@@ -45,7 +31,6 @@ final class StreamFollower implements Follower {
     private int database;
     private volatile boolean copying;
     private volatile boolean copied;
-    private volatile boolean closed;
     private volatile long appliedOffset = -1;
 
     /**
@@ -56,29 +41,21 @@ final class StreamFollower implements Follower {
      */
     StreamFollower(ImportContext context, SourceServers servers, SourceNode node, boolean mayHaveSurplus)
             throws IOException {
-        ImportOptions options = context.options();
-        this.node = node;
-        this.access = options.access();
-        this.databases = options.databases();
-        this.directory = options.directory();
-        this.listener = options.listener();
+        super(context, servers, node);
         this.mayHaveSurplus = mayHaveSurplus;
-        this.control = servers.reader(node);
-        this.reader = servers.reader(node);
-        this.feed = ReplicationFeed.start(node.address(), access, reader.history(), directory);
-        this.copier = new KeyCopier(context, reader, large);
-        this.commandKeys = new CommandKeys(reader::ask);
-        this.functions = new FunctionCopier(reader, context.target(), listener);
+        this.feed = startFeed();
+    }
+
+    private ReplicationFeed startFeed() throws IOException {
+        return ReplicationFeed.start(
+                node.address(),
+                context.options().access(),
+                reader.history(),
+                context.options().directory());
     }
 
     @Override
-    public void run() throws IOException, InterruptedException {
-        try (copier) {
-            work();
-        }
-    }
-
-    private void work() throws IOException, InterruptedException {
+    void run() throws IOException, InterruptedException {
         while (!closed) {
             try {
                 load();
@@ -110,8 +87,8 @@ final class StreamFollower implements Follower {
         large.clear();
         // This retries until a server that is just starting responds.
         reader.ask("PING");
-        listener.accept("Restarting the full sync: " + cause.getMessage() + ".");
-        feed = ReplicationFeed.start(node.address(), access, reader.history(), directory);
+        context.report("Restarting the full sync: " + cause.getMessage() + ".");
+        feed = startFeed();
         mayHaveSurplus = true;
     }
 
@@ -123,7 +100,7 @@ final class StreamFollower implements Follower {
         }
         input.endValue();
         copier.drain();
-        functions.copy();
+        copyFunctions(false);
         if (mayHaveSurplus) {
             copier.deleteSurplusKeys(SlotSet.all());
             mayHaveSurplus = false;
@@ -143,8 +120,8 @@ final class StreamFollower implements Follower {
         RdbKey key = next.get();
         SourceKey name = new SourceKey(key.database(), key.name());
         // Keys in slots of other nodes are left over from a migration, and must not replace those of the owner.
-        if (databases.includes(key.database()) && reader.owns(name)) {
-            copier.onValue(name, new KeyState(key.payload(), key.expiresAtMillis()), feed.offset(), 0);
+        if (context.databases().includes(key.database()) && reader.owns(name)) {
+            copier.onValue(name, key.payload(), key.expiresAtMillis(), feed.offset(), 0);
         }
         return true;
     }
@@ -157,7 +134,7 @@ final class StreamFollower implements Follower {
             SlotSet lost = slotsToCopy.getAndSet(SlotSet.empty());
             if (!lost.isEmpty()) {
                 copier.copyAll(lost);
-                functions.copyAgain();
+                copyFunctions(true);
             }
             copying = false;
             applyNext(stream);
@@ -169,7 +146,7 @@ final class StreamFollower implements Follower {
 
     private void applyNext(StreamReader stream) throws IOException, InterruptedException {
         List<StreamCommand> commands = stream.read(READ_TIMEOUT_MILLIS);
-        ChangeBatch batch = new ChangeBatch(databases, reader::owns, large, commandKeys, database);
+        ChangeBatch batch = new ChangeBatch(context.databases(), reader::owns, large, commandKeys, database);
         for (StreamCommand command : commands) {
             batch.add(command);
         }
@@ -177,7 +154,7 @@ final class StreamFollower implements Follower {
         reader.history().advanceTo(batch.lastWrite());
         apply(batch);
         if (!commands.isEmpty()) {
-            appliedOffset = commands.get(commands.size() - 1).position();
+            appliedOffset = commands.getLast().position();
         } else if (appliedOffset < 0) {
             appliedOffset = stream.position();
         }
@@ -189,17 +166,17 @@ final class StreamFollower implements Follower {
             copier.copyAll(SlotSet.all());
         }
         if (batch.hasTouchedFunctions()) {
-            functions.copy();
+            copyFunctions(false);
         }
     }
 
     @Override
-    public boolean isInitialCopyDone() {
+    boolean isInitialCopyDone() {
         return copied;
     }
 
     @Override
-    public CatchUpPoint checkpoint() throws IOException {
+    CatchUpPoint checkpoint() throws IOException {
         Optional<ServerReply> reply = control.askOnce("INFO", "replication");
         if (reply.isEmpty()) {
             // Do not retry here: the caller has to look for a successor meanwhile.
@@ -221,32 +198,12 @@ final class StreamFollower implements Follower {
     }
 
     @Override
-    public Set<SourceKey> staleKeys() {
-        return copier.staleKeys();
-    }
-
-    @Override
-    public void setUrgent(boolean on) {
-        large.setUrgent(on);
-    }
-
-    @Override
-    public long persistentKeys() throws IOException, InterruptedException {
-        return control.persistentKeys();
-    }
-
-    @Override
-    public void requireReceivesAllWrites() throws IOException, InterruptedException {
-        control.requireReceivesAllWrites();
-    }
-
-    @Override
-    public void copyAgain(SlotSet slots) {
+    void copyAgain(SlotSet slots) {
         slotsToCopy.accumulateAndGet(slots, SlotSet::union);
     }
 
     @Override
-    public void tick() {
+    void tick() {
         feed.keepAlive();
     }
 

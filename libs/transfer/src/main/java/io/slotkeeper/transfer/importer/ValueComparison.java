@@ -121,7 +121,7 @@ final class ValueComparison {
         keepAlive.run();
         ServerReply chunk = source.ask(command, arguments);
         long fitting = (long) count * CHUNK_BYTES / Math.max(1, bytes(chunk));
-        count = (int) Math.max(1, Math.min(fitting, Math.min(MAX_ELEMENTS, 4L * count)));
+        count = Math.clamp(fitting, 1, Math.min(MAX_ELEMENTS, 4 * count));
         return chunk;
     }
 

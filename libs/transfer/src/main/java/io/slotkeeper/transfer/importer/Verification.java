@@ -138,7 +138,7 @@ final class Verification implements Closeable {
         if (suspects.isEmpty()) {
             return;
         }
-        ChangeWatch changes = context.changes();
+        ImportContext.ChangeWatch changes = context.changes();
         changes.watch(suspects);
         progress.catchUp().forEach(changes::onChange);
         Map<SourceKey, Outcome> outcomes = new LinkedHashMap<>();

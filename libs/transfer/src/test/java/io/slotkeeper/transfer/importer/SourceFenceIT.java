@@ -87,9 +87,9 @@ class SourceFenceIT {
     void aServerWithoutClusterModeCountsAsManagedWhileAnAgentIsConnected() throws IOException {
         SourceNode node = new SourceNode(new ShardNode("", "127.0.0.1", server.port()), SlotSet.all(), false);
         try (NodeLink link = NodeLink.open(node.address(), OPEN)) {
-            assertThat(ManagedSource.isManaged(node, link)).isFalse();
+            assertThat(SourceFence.isManaged(node, link)).isFalse();
             source.command("CLIENT", "SETNAME", "slotkeeper-agent");
-            assertThat(ManagedSource.isManaged(node, link)).isTrue();
+            assertThat(SourceFence.isManaged(node, link)).isTrue();
         }
     }
 

@@ -21,6 +21,7 @@ import io.slotkeeper.transfer.backup.FolderTarget;
 import io.slotkeeper.transfer.backup.Restore;
 import io.slotkeeper.transfer.backup.RestoreOptions;
 import io.slotkeeper.transfer.backup.RestoreResult;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.storage.LocalFolder;
 import io.slotkeeper.transfer.storage.Storage;
@@ -105,7 +106,7 @@ public final class BackupBench {
             progress.accept("slotkeeper backup");
             long from = System.nanoTime();
             try (FolderTarget target = FolderTarget.open(new LocalFolder(backup))) {
-                new Backup(cluster.client(), NO_AUTH, 0, progress).run(target);
+                new Backup(DataScope.select(cluster.client(), Optional.empty()), NO_AUTH, 0, progress).run(target);
             } catch (IOException e) {
                 throw new BenchFailure("The backup cannot be written: " + e.getMessage(), e);
             }
@@ -142,8 +143,12 @@ public final class BackupBench {
         RestoreResult result;
         try (Storage storage = new Storage(StorageOptions.of(Map.of()), message -> {});
                 BackupOpener opener = new BackupOpener(storage, InputStream.nullInputStream(), series -> {})) {
-            result = new Restore(cluster.client(), NO_AUTH, RestoreOptions.FULL, progress)
-                    .run(opener.open(List.of(backup.toString())));
+            result = new Restore(
+                            DataScope.select(cluster.client(), Optional.empty()),
+                            NO_AUTH,
+                            RestoreOptions.FULL,
+                            progress)
+                    .run(opener.open(List.of(backup.toString()), Optional::empty));
         } catch (IOException e) {
             throw new BenchFailure("The backup cannot be read: " + e.getMessage(), e);
         }

@@ -19,6 +19,7 @@ import io.slotkeeper.transfer.importer.Import;
 import io.slotkeeper.transfer.importer.ImportOptions;
 import io.slotkeeper.transfer.importer.ImportPlan;
 import io.slotkeeper.transfer.importer.SourceAddress;
+import io.slotkeeper.transfer.node.DataScope;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ public final class ImportBench {
                             new ImportOptions.Managed(false, false),
                             directory.path(),
                             progress),
-                    new RestoreTarget(cluster.client(), BackupBench.NO_AUTH));
+                    new RestoreTarget(DataScope.select(cluster.client(), Optional.empty()), BackupBench.NO_AUTH));
             running.cutOver();
             Import.Result result = running.run(ImportPlan.FRESH);
             long to = System.nanoTime();
