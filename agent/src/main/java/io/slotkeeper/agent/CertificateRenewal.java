@@ -2,7 +2,7 @@ package io.slotkeeper.agent;
 
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeLostException;
-import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.RedisTls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -69,10 +69,10 @@ final class CertificateRenewal {
      * Reloads the certificate. A server rereads all TLS files when any TLS setting is set, even to its current value.
      */
     private Future<Void> renew() {
-        return node.run(NodeRequests.configGet(CERT_FILE_SETTING))
+        return node.run(RedisRequest.configGet(CERT_FILE_SETTING))
                 .compose(file -> file.size() < 2
                         ? Future.failedFuture("the node did not return its tls-cert-file setting")
-                        : node.run(NodeRequests.configSet(
+                        : node.run(RedisRequest.configSet(
                                 CERT_FILE_SETTING, file.element(1).text())))
                 .compose(set -> set.isError() ? Future.failedFuture(set.error()) : Future.succeededFuture())
                 .onSuccess(done -> {

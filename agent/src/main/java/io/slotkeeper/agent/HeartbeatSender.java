@@ -23,7 +23,6 @@ import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLoad;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ServerCapabilities;
 import io.slotkeeper.core.protocol.ServerRelease;
@@ -178,14 +177,11 @@ final class HeartbeatSender {
 
     private boolean mayOmitHeartbeat() {
         Optional<LeaseTiming> lease = Optional.of(guard.decisions())
-                .filter(_ -> node.state()
-                        .nodeState()
-                        .filter(state -> state.role() == NodeRole.PRIMARY)
-                        .isPresent())
+                .filter(_ -> node.isPrimary())
                 .filter(NodeGuard::enforcesLease)
                 .map(NodeGuard::timing);
         return !guard.decisions().hasTimerExpired()
-                && node.state().nodeState().filter(acks::needsAcks).isEmpty()
+                && !node.is(acks::needsAcks)
                 && schedule.mayOmit(process.quietMillis(options.name()), lease, System.nanoTime());
     }
 
@@ -280,7 +276,7 @@ final class HeartbeatSender {
      * name.
      */
     private Optional<ExternalAddressReport> outsideReport() {
-        if (node.state().nodeState().filter(ReportedNodeState::isStandalone).isPresent()) {
+        if (node.is(ReportedNodeState::isStandalone)) {
             return Optional.of(
                     new ExternalAddressReport(options.name(), options.outside().current()));
         }

@@ -2,9 +2,9 @@ package io.slotkeeper.agent;
 
 import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ReplicationLogin;
 import io.slotkeeper.agent.node.Secret;
 import io.slotkeeper.bus.connection.PeriodicTimer;
@@ -69,7 +69,7 @@ final class PasswordRenewal {
 
     /** Tests the new password with {@code AUTH}. If that fails, the connection keeps its current login. */
     private Future<Void> switchIfAccepted(Secret next) {
-        return node.run(NodeRequests.login(new Credentials(credentials.user(), next)))
+        return node.run(RedisRequest.login(new Credentials(credentials.user(), next)))
                 .compose(reply -> {
                     if (reply.isError()) {
                         return Future.failedFuture(
@@ -90,10 +90,7 @@ final class PasswordRenewal {
      * has its own.
      */
     private boolean usesAgentLogin() {
-        return node.state()
-                .nodeState()
-                .filter(nodeState -> settings.isConfigured(nodeState.runId()))
-                .isPresent();
+        return node.is(nodeState -> settings.isConfigured(nodeState.runId()));
     }
 
     private void updateMasterauth(String previous) {

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent;
 
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.bus.connection.TimeLimit;
@@ -49,7 +49,7 @@ final class SlotChannel {
     private Future<byte[]> publish(byte[] frame) {
         String text = new String(frame, StandardCharsets.UTF_8);
         return TimeLimit.within(
-                        vertx, PUBLISH_TIMEOUT_MILLIS, node.run(List.of(NodeRequests.of("PUBLISH", NAME, text))))
+                        vertx, PUBLISH_TIMEOUT_MILLIS, node.run(List.of(RedisRequest.of("PUBLISH", NAME, text))))
                 // Close the connection: a blocked PUBLISH would otherwise still run after another agent has published.
                 // Closing also avoids a second reconnect to a node that dies.
                 .eventually(node::close)

@@ -7,7 +7,6 @@ import io.slotkeeper.agent.node.ClientConnection;
 import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.Secret;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("quick")
 class ClientConnectionIT {
-    private static final RedisRequest PING = NodeRequests.of("PING");
+    private static final RedisRequest PING = RedisRequest.of("PING");
 
     private AgentHarness harness;
     private Context context;
@@ -49,13 +48,13 @@ class ClientConnectionIT {
                 .build());
 
         List<NodeReply> replies = run(
-                NodeRequests.of("ACL", "SETUSER", "app", "größer"),
-                NodeRequests.of("ECHO", "größer\r\n"),
-                NodeRequests.of("ECHO", ""),
-                NodeRequests.of("DBSIZE"),
-                NodeRequests.of("RANDOMKEY"),
-                NodeRequests.configGet("maxmemory"),
-                NodeRequests.of("NO-SUCH-COMMAND", "secret"));
+                RedisRequest.of("ACL", "SETUSER", "app", "größer"),
+                RedisRequest.of("ECHO", "größer\r\n"),
+                RedisRequest.of("ECHO", ""),
+                RedisRequest.of("DBSIZE"),
+                RedisRequest.of("RANDOMKEY"),
+                RedisRequest.configGet("maxmemory"),
+                RedisRequest.of("NO-SUCH-COMMAND", "secret"));
 
         assertThat(replies.get(0).error()).contains("'größer'");
         assertThat(replies.get(1).text()).isEqualTo("größer\r\n");
@@ -70,7 +69,7 @@ class ClientConnectionIT {
     void aRestartFailsTheCommandsThatWereSent() {
         start(UnaryOperator.identity());
         connect(harness.options(0).build());
-        Future<List<NodeReply>> blocked = send(PING, NodeRequests.of("WAIT", "1", "0"));
+        Future<List<NodeReply>> blocked = send(PING, RedisRequest.of("WAIT", "1", "0"));
         try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
             Awaitility.await().until(() -> probe.info("blocked_clients").equals("1"));
         }

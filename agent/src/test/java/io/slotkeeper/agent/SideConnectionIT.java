@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.Secret;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.local.RedisBinary;
@@ -37,7 +37,7 @@ class SideConnectionIT {
 
     private static NodeReply ping(Context context, SideConnection side) {
         Promise<NodeReply> reply = Promise.promise();
-        context.runOnContext(now -> side.run(NodeRequests.of("PING")).onComplete(reply));
+        context.runOnContext(now -> side.run(RedisRequest.of("PING")).onComplete(reply));
         return AgentHarness.get(reply.future());
     }
 }

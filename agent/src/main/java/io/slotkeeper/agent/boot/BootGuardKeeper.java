@@ -95,8 +95,7 @@ public final class BootGuardKeeper {
 
     /** Without a marker, a missing fence shows a missing guard, as long as no leader can have lifted it. */
     private BootGuard guardOfProcess() {
-        boolean neverFenced = !managed
-                && node.state().nodeState().filter(ReportedNodeState::fenced).isEmpty();
+        boolean neverFenced = !managed && !node.is(ReportedNodeState::fenced);
         return marker.guard() == BootGuard.UNKNOWN && neverFenced ? BootGuard.MISSING : marker.guard();
     }
 
@@ -237,7 +236,7 @@ public final class BootGuardKeeper {
     }
 
     private boolean isStandalone() {
-        return node.state().nodeState().filter(ReportedNodeState::isStandalone).isPresent();
+        return node.is(ReportedNodeState::isStandalone);
     }
 
     private void logProblem(ServerProcess server, String action, Throwable failure) {

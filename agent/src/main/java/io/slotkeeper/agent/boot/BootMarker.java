@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.boot;
 
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.Capability;
@@ -63,8 +63,8 @@ final class BootMarker {
         pending = true;
         return side.run(
                         known
-                                ? NodeRequests.of("SCRIPT", "LOAD", marker)
-                                : NodeRequests.of("SCRIPT", "EXISTS", sha1(marker)))
+                                ? RedisRequest.of("SCRIPT", "LOAD", marker)
+                                : RedisRequest.of("SCRIPT", "EXISTS", sha1(marker)))
                 .onSuccess(reply -> {
                     if (checkedRunId.equals(runId)) {
                         markedNanos = System.nanoTime();

@@ -10,9 +10,9 @@ import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.lostwrites.LostWritesSaver;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -184,19 +184,19 @@ final class CommandDispatcher implements NodeDriver.Registry {
         if (!isSameProcess) {
             return Future.succeededFuture(Outcome.failed("the node may have restarted since its data was compared"));
         }
-        return node.runAndRefresh(List.of(NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.OPEN.value())))
+        return node.runAndRefresh(List.of(RedisRequest.configSet(SyncGuard.SETTING, SyncGuard.OPEN.value())))
                 .map(replies -> Outcome.ofReplies(replies).markFresh());
     }
 
     private static Future<Outcome> delaySyncs(NodeWatch node, boolean delayed) {
-        return node.run(List.of(NodeRequests.configGet(SyncGuard.SETTING), NodeRequests.configGet("appendonly")))
+        return node.run(List.of(RedisRequest.configGet(SyncGuard.SETTING), RedisRequest.configGet("appendonly")))
                 .compose(replies -> {
                     boolean open = SyncGuard.parse(replies.get(0).element(1).text()) == SyncGuard.OPEN;
                     if (!open || (delayed && !replies.get(1).fields().containsValue("yes"))) {
                         return Future.succeededFuture(Outcome.DONE);
                     }
                     String delay = delayed ? Integer.toString(AgentCommand.DelaySyncs.SECONDS) : SyncGuard.OPEN.value();
-                    return node.run(List.of(NodeRequests.configSet(SyncGuard.SETTING, delay)))
+                    return node.run(List.of(RedisRequest.configSet(SyncGuard.SETTING, delay)))
                             .map(Outcome::ofReplies);
                 });
     }

@@ -5,12 +5,10 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ReplicationLogin;
-import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
@@ -43,9 +41,9 @@ final class ConfigureHandler implements CommandHandler<AgentCommand.Configure> {
     @Override
     public Future<Outcome> handle(AgentCommand.Configure command, Validity validity) {
 
-        Optional<String> runId = node.state().nodeState().map(ReportedNodeState::runId);
+        Optional<String> runId = node.view().map(ReportedNodeState::runId);
         Future<Map<String, String>> login = credentials
-                .map(agent -> ReplicationLogin.read(new ServingNode(node)).map(own -> own.completedWith(agent)))
+                .map(agent -> ReplicationLogin.read(node.serving()).map(own -> own.completedWith(agent)))
                 .orElseGet(() -> Future.succeededFuture(Map.of()));
         return login.compose(loginSettings -> {
                     Map<String, String> wanted = new TreeMap<>(command.settings());
@@ -89,8 +87,8 @@ final class ConfigureHandler implements CommandHandler<AgentCommand.Configure> {
     /** Returns the current values of the settings that the server supports and that differ from the wanted values. */
     private Future<Map<String, String>> readDiffering(Map<String, String> wanted) {
         List<String> names = wanted.keySet().stream().filter(usedInMode).toList();
-        return new ServingNode(node)
-                .run(names.stream().map(NodeRequests::configGet).toList())
+        return node.serving()
+                .run(names.stream().map(RedisRequest::configGet).toList())
                 .map(replies -> {
                     Map<String, String> different = new TreeMap<>();
                     for (int i = 0; i < names.size(); i++) {
@@ -111,8 +109,8 @@ final class ConfigureHandler implements CommandHandler<AgentCommand.Configure> {
         }
         List<String> names = List.copyOf(values.keySet());
         List<RedisRequest> requests = new ArrayList<>();
-        names.forEach(name -> requests.add(NodeRequests.configSet(name, values.get(name))));
-        return new ServingNode(node).run(requests).map(replies -> outcome(names, replies));
+        names.forEach(name -> requests.add(RedisRequest.configSet(name, values.get(name))));
+        return node.serving().run(requests).map(replies -> outcome(names, replies));
     }
 
     private static Outcome outcome(List<String> names, List<NodeReply> replies) {

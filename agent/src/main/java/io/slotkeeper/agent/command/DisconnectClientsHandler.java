@@ -3,8 +3,8 @@ package io.slotkeeper.agent.command;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.OrdinaryClients;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -37,20 +37,17 @@ final class DisconnectClientsHandler implements CommandHandler<AgentCommand.Disc
      * published. A refusal is not reported here, because the ordinary clients have met the same one.
      */
     private Future<Void> closeSubscribers() {
-        return isDemoted() && node.state().nodeState().orElseThrow().isStandalone()
-                ? node.run(NodeRequests.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"))
+        return isDemoted() && node.view().orElseThrow().isStandalone()
+                ? node.run(RedisRequest.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"))
                         .mapEmpty()
                 : Future.succeededFuture();
     }
 
     /** A standalone primary always reports all slots, so for it the fence shows that it does not serve. */
     private boolean isDemoted() {
-        return node.state()
-                .nodeState()
-                .filter(nodeState -> nodeState.role() == NodeRole.REPLICA
-                        || nodeState.slots().isEmpty()
-                        || (nodeState.isStandalone() && nodeState.fenced()))
-                .isPresent();
+        return node.is(nodeState -> nodeState.role() == NodeRole.REPLICA
+                || nodeState.slots().isEmpty()
+                || (nodeState.isStandalone() && nodeState.fenced()));
     }
 
     /** Gives up after a refusal, because the server would refuse a retry too. */

@@ -58,7 +58,7 @@ final class DrillHandler implements CommandHandler<AgentCommand.Drill> {
         if (command.fault() == DrillFault.KILL_AGENT) {
             return Optional.empty();
         }
-        Optional<String> runId = node.state().nodeState().map(ReportedNodeState::runId);
+        Optional<String> runId = node.view().map(ReportedNodeState::runId);
         if (node.state().process() != ProcessState.UP || !runId.equals(Optional.of(command.runId()))) {
             return Optional.of("the node does not answer, or has restarted since the drill was planned");
         }

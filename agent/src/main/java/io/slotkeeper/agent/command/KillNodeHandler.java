@@ -29,7 +29,7 @@ final class KillNodeHandler implements CommandHandler<AgentCommand.KillNode> {
 
     @Override
     public Future<Outcome> handle(AgentCommand.KillNode command, Validity validity) {
-        Optional<String> runId = node.state().nodeState().map(ReportedNodeState::runId);
+        Optional<String> runId = node.view().map(ReportedNodeState::runId);
         if (!runId.equals(Optional.of(command.runId()))) {
             return Future.succeededFuture(
                     Outcome.failed("the node has restarted with another run ID; read the node's state and decide again")

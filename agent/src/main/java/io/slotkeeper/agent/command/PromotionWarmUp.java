@@ -4,7 +4,6 @@ import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.agent.LeaseEvent;
@@ -39,8 +38,6 @@ final class PromotionWarmUp {
      * granted.
      */
     private static final long SIMULATED_UPTIME_NANOS = 3_600_000_000_000L;
-
-    private static final RedisRequest PING = NodeRequests.of("PING");
 
     private final PromoteHandler handler;
 
@@ -112,7 +109,7 @@ final class PromotionWarmUp {
 
         private static List<RedisRequest> replaceWithPings(List<RedisRequest> commands) {
             return commands.stream()
-                    .map(command -> command == NodeRequests.INFO_REPLICATION ? command : PING)
+                    .map(command -> command == RedisRequest.INFO_REPLICATION ? command : RedisRequest.PING)
                     .toList();
         }
     }

@@ -4,14 +4,12 @@ import io.slotkeeper.agent.boot.BootGuardKeeper;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.safety.HistoryMarker;
 import io.vertx.core.Future;
 import java.util.List;
@@ -63,10 +61,7 @@ final class ReleaseHandler implements CommandHandler<AgentCommand.Release> {
 
     /** A replica receives the deletion from its primary. If it is writable and has deleted the marker itself, that command fails. */
     private List<RedisRequest> deleteMarker() {
-        boolean replica = node.state()
-                .nodeState()
-                .filter(state -> state.role() == NodeRole.REPLICA)
-                .isPresent();
-        return replica ? List.of() : List.of(NodeRequests.of("FUNCTION", "DELETE", HistoryMarker.LIBRARY));
+        boolean replica = node.isReplica();
+        return replica ? List.of() : List.of(RedisRequest.of("FUNCTION", "DELETE", HistoryMarker.LIBRARY));
     }
 }

@@ -5,7 +5,6 @@ import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.node.WatchedNode;
@@ -46,7 +45,7 @@ final class ReplicaBarHandler {
     /** Exceeds the smallest backlog and one of its blocks together. */
     private static final int PADDING_BYTES = 64 * 1024;
 
-    private static final RedisRequest INFO_STATS = NodeRequests.of("INFO", "stats");
+    private static final RedisRequest INFO_STATS = RedisRequest.of("INFO", "stats");
     private static final Pattern CLIENT =
             Pattern.compile("^id=([0-9]+) addr=\\[?([^ \\]]+)\\]?:[0-9]+ ", Pattern.MULTILINE);
 
@@ -69,11 +68,11 @@ final class ReplicaBarHandler {
                 return Future.succeededFuture(Outcome.failed("the node is not a primary that accepts writes"));
             }
             return node.runAndRefresh(List.of(
-                            NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.BARRED.value()),
-                            NodeRequests.INFO_REPLICATION,
-                            NodeRequests.of("CLIENT", "LIST", "TYPE", "replica")))
+                            RedisRequest.configSet(SyncGuard.SETTING, SyncGuard.BARRED.value()),
+                            RedisRequest.INFO_REPLICATION,
+                            RedisRequest.of("CLIENT", "LIST", "TYPE", "replica")))
                     .compose(replies -> closeSilentLinks(
-                            InfoReply.parse(replies.get(1).text()).silentReplicaHosts(),
+                            replies.get(1).info().silentReplicaHosts(),
                             replies.get(2).text()))
                     .compose(closed -> readCounts())
                     .compose(this::trimBacklog);
@@ -85,7 +84,7 @@ final class ReplicaBarHandler {
         List<RedisRequest> kills = CLIENT.matcher(clients)
                 .results()
                 .filter(client -> hosts.contains(client.group(2)))
-                .map(client -> NodeRequests.of("CLIENT", "KILL", "ID", client.group(1)))
+                .map(client -> RedisRequest.of("CLIENT", "KILL", "ID", client.group(1)))
                 .toList();
         return kills.isEmpty() ? Future.succeededFuture() : node.run(kills);
     }
@@ -95,20 +94,20 @@ final class ReplicaBarHandler {
 
     private Future<Counts> readCounts() {
         return node.run(List.of(
-                        NodeRequests.of("MULTI"),
-                        NodeRequests.INFO_REPLICATION,
+                        RedisRequest.MULTI,
+                        RedisRequest.INFO_REPLICATION,
                         INFO_STATS,
-                        NodeRequests.configGet("repl-*"),
-                        NodeRequests.of("EXEC")))
+                        RedisRequest.configGet("repl-*"),
+                        RedisRequest.EXEC))
                 .compose(replies -> {
-                    NodeReply all = replies.get(replies.size() - 1);
+                    NodeReply all = replies.getLast();
                     if (all.isError()) {
                         return Future.failedFuture("the node refused: " + all.error());
                     }
-                    InfoReply stats = InfoReply.parse(all.element(1).text());
+                    InfoReply stats = all.element(1).info();
                     Map<String, String> settings = all.element(2).fields();
                     return Future.succeededFuture(new Counts(
-                            InfoReply.parse(all.element(0).text()),
+                            all.element(0).info(),
                             stats.number("sync_full", 0) + stats.number("sync_partial_ok", 0),
                             settings.getOrDefault(BACKLOG_SIZE, ""),
                             SyncGuard.parse(settings.getOrDefault(SyncGuard.SETTING, ""))));
@@ -147,20 +146,20 @@ final class ReplicaBarHandler {
         String code = "#!lua name=" + PADDING_LIBRARY + "\nredis.register_function('" + PADDING_LIBRARY
                 + "', function() end)" + " ".repeat(PADDING_BYTES);
         return List.of(
-                NodeRequests.of("MULTI"),
-                NodeRequests.of("FUNCTION", "LOAD", "REPLACE", code),
-                NodeRequests.of("FUNCTION", "DELETE", PADDING_LIBRARY),
-                NodeRequests.of("EXEC"));
+                RedisRequest.MULTI,
+                RedisRequest.of("FUNCTION", "LOAD", "REPLACE", code),
+                RedisRequest.of("FUNCTION", "DELETE", PADDING_LIBRARY),
+                RedisRequest.EXEC);
     }
 
     /** The transaction restores the size even if the agent dies. */
     private static List<RedisRequest> trim(String size) {
-        List<RedisRequest> requests = new ArrayList<>(List.of(NodeRequests.of("MULTI")));
+        List<RedisRequest> requests = new ArrayList<>(List.of(RedisRequest.MULTI));
         for (int i = 0; i < TRIMS_PER_ATTEMPT && !size.isEmpty(); i++) {
-            requests.add(NodeRequests.configSet(BACKLOG_SIZE, MIN_BACKLOG_BYTES));
-            requests.add(NodeRequests.configSet(BACKLOG_SIZE, size));
+            requests.add(RedisRequest.configSet(BACKLOG_SIZE, MIN_BACKLOG_BYTES));
+            requests.add(RedisRequest.configSet(BACKLOG_SIZE, size));
         }
-        requests.add(NodeRequests.of("EXEC"));
+        requests.add(RedisRequest.EXEC);
         return requests;
     }
 
@@ -172,7 +171,7 @@ final class ReplicaBarHandler {
                                 .isEmpty()
                         ? Future.succeededFuture(Outcome.DONE.markFresh())
                         : node.runAndRefresh(
-                                        List.of(NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.FENCED.value())))
+                                        List.of(RedisRequest.configSet(SyncGuard.SETTING, SyncGuard.FENCED.value())))
                                 .map(replies -> Outcome.ofReplies(replies).markFresh()));
     }
 }

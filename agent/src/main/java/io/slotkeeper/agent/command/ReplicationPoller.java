@@ -4,7 +4,7 @@ import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -38,10 +38,10 @@ final class ReplicationPoller {
     }
 
     private Future<InfoReply> poll() {
-        return node.run(NodeRequests.INFO_REPLICATION).map(ReplicationPoller::parse);
+        return node.run(RedisRequest.INFO_REPLICATION).map(ReplicationPoller::parse);
     }
 
     private static InfoReply parse(NodeReply reply) {
-        return InfoReply.parse(reply.text());
+        return reply.info();
     }
 }

@@ -36,7 +36,7 @@ final class ReportHandler implements CommandHandler<AgentCommand.Report> {
         Promise<Outcome> outcome = Promise.promise();
         long timer = vertx.setTimer(WAIT_MILLIS, blocked -> {
             // Without a view, the agent cannot rule out a takeover sent by an earlier agent process.
-            if (node.state().nodeState().isPresent() && !takeovers.isAnyUnresolved()) {
+            if (node.view().isPresent() && !takeovers.isAnyUnresolved()) {
                 outcome.tryComplete(OUTDATED);
             }
         });

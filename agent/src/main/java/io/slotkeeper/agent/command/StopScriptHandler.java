@@ -4,7 +4,6 @@ import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -14,7 +13,7 @@ import java.util.List;
 /** Stops the script or function that blocks the node. The server refuses that once the script has written. */
 final class StopScriptHandler implements CommandHandler<AgentCommand.StopScript> {
     private static final List<RedisRequest> KILLS =
-            List.of(NodeRequests.of("SCRIPT", "KILL"), NodeRequests.of("FUNCTION", "KILL"));
+            List.of(RedisRequest.of("SCRIPT", "KILL"), RedisRequest.of("FUNCTION", "KILL"));
 
     private final WatchedNode node;
 

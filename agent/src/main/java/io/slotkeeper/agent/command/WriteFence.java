@@ -4,7 +4,6 @@ import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
@@ -38,7 +37,7 @@ final class WriteFence {
     Future<Outcome> fence(AgentCommand.Fence command, Validity validity) {
         nodeGuard.onFenceCommand(validity.epoch());
         String fenceValue = settings.fencedValue();
-        List<RedisRequest> requests = new ArrayList<>(List.of(NodeRequests.configGet(NodeSettings.MIN_REPLICAS)));
+        List<RedisRequest> requests = new ArrayList<>(List.of(RedisRequest.configGet(NodeSettings.MIN_REPLICAS)));
         requests.addAll(driver.fence());
         return node.runAndRefresh(requests)
                 .compose(replies -> {
@@ -83,8 +82,8 @@ final class WriteFence {
         settings.requireReplicas(command.replicas());
         settings.recordMaxLag(NodeSettings.STRICT_LAG);
         return node.runAndRefresh(List.of(
-                        NodeRequests.configGet(NodeSettings.MAX_LAG),
-                        NodeRequests.configSet(NodeSettings.MAX_LAG, NodeSettings.STRICT_LAG),
+                        RedisRequest.configGet(NodeSettings.MAX_LAG),
+                        RedisRequest.configSet(NodeSettings.MAX_LAG, NodeSettings.STRICT_LAG),
                         set(nodeGuard.isFenced() ? settings.fencedValue() : settings.unfencedValue())))
                 .map(replies -> {
                     NodeReply before = replies.get(0);
@@ -108,6 +107,6 @@ final class WriteFence {
     }
 
     private static RedisRequest set(String value) {
-        return NodeRequests.configSet(NodeSettings.MIN_REPLICAS, value);
+        return RedisRequest.configSet(NodeSettings.MIN_REPLICAS, value);
     }
 }

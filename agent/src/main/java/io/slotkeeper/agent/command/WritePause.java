@@ -4,7 +4,6 @@ import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.TimerRequests;
@@ -54,13 +53,13 @@ final class WritePause implements ClientPause {
             AgentCommand.PauseWrites command, boolean switchover, long generation, long deadlineNanos) {
         PauseKeeper.Attempt attempt = pauses.attempt(generation, command.millis(), switchover);
         List<RedisRequest> requests = new ArrayList<>(List.of(
-                NodeRequests.of("CLIENT", "PAUSE", Long.toString(attempt.serverMillis()), "WRITE"),
-                NodeRequests.INFO_REPLICATION));
+                RedisRequest.of("CLIENT", "PAUSE", Long.toString(attempt.serverMillis()), "WRITE"),
+                RedisRequest.INFO_REPLICATION));
         if (attempt.blocksFullSyncs()) {
-            requests.add(NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.FENCED.value()));
+            requests.add(RedisRequest.configSet(SyncGuard.SETTING, SyncGuard.FENCED.value()));
         }
         return node.runAndRefresh(requests).compose(replies -> {
-            InfoReply info = InfoReply.parse(replies.get(1).text());
+            InfoReply info = replies.get(1).info();
             if (replies.get(0).isError()) {
                 return failed(
                         "the node refused to pause writes: " + replies.get(0).error());
@@ -121,7 +120,7 @@ final class WritePause implements ClientPause {
         return node.run(TimerRequests.STATISTICS)
                 .compose(statistics -> node.runAndRefresh(
                         TimerRequests.expiredIn(statistics) == 0 && !pauses.isActive()
-                                ? List.of(NodeRequests.UNPAUSE)
+                                ? List.of(RedisRequest.UNPAUSE)
                                 : List.of()))
                 .andThen(result -> {
                     if (result.failed() || result.result().stream().anyMatch(reply -> reply.isError("BUSY"))) {

@@ -3,8 +3,8 @@ package io.slotkeeper.agent.copy;
 import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
@@ -101,8 +101,8 @@ final class ChangeFollower {
      * {@code PSYNC}.
      */
     private Future<InfoReply> awaitBacklog(int polls) {
-        return node.run(NodeRequests.INFO_REPLICATION).compose(reply -> {
-            InfoReply info = InfoReply.parse(reply.text());
+        return node.run(RedisRequest.INFO_REPLICATION).compose(reply -> {
+            InfoReply info = reply.info();
             if (info.number("repl_backlog_active", 0) == 1) {
                 return Future.succeededFuture(info);
             }
@@ -119,14 +119,14 @@ final class ChangeFollower {
      */
     private Future<InfoReply> createBacklog() {
         return node.run(List.of(
-                        NodeRequests.configGet(NodeSettings.SYNC_DELAY),
-                        NodeRequests.configSet(NodeSettings.SYNC_DELAY, SYNC_DELAY_SECONDS)))
+                        RedisRequest.configGet(NodeSettings.SYNC_DELAY),
+                        RedisRequest.configSet(NodeSettings.SYNC_DELAY, SYNC_DELAY_SECONDS)))
                 .compose(replies -> connect.get()
                         .compose(asking -> handshake(asking)
                                 .compose(ready -> asking.write(psyncRequest("?", -1)))
                                 .compose(sent -> awaitBacklog(1))
                                 .eventually(asking::close))
-                        .eventually(() -> node.run(NodeRequests.configSet(
+                        .eventually(() -> node.run(RedisRequest.configSet(
                                 NodeSettings.SYNC_DELAY,
                                 replies.get(0).element(1).text()))));
     }

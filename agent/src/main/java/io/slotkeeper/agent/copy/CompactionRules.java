@@ -2,7 +2,6 @@ package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.vertx.core.Future;
@@ -17,7 +16,7 @@ final class CompactionRules {
     private CompactionRules() {}
 
     static Future<Boolean> arePossibleOn(NodeCommands node) {
-        return node.run(NodeRequests.of("INFO", "modules"))
+        return node.run(RedisRequest.of("INFO", "modules"))
                 .map(modules -> modules.text().contains("module:name=timeseries,"));
     }
 

@@ -1,12 +1,11 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.RedisAddress;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -48,7 +47,7 @@ public final class FunctionLibraries {
      * target refuses those that it already has. Any other error fails the future.
      */
     static Future<Void> copyToTarget(NodeCommands node, NetSocket target) {
-        return node.run(NodeRequests.of("FUNCTION", "LIST", "WITHCODE")).compose(libraries -> {
+        return node.run(RedisRequest.of("FUNCTION", "LIST", "WITHCODE")).compose(libraries -> {
             if (CommandRefusal.isIn(libraries.error())) {
                 return requireNoLibraries(node, libraries);
             }
@@ -66,8 +65,8 @@ public final class FunctionLibraries {
     }
 
     private static Future<Void> requireNoLibraries(NodeCommands node, NodeReply refusal) {
-        return node.run(NodeRequests.of("INFO", "memory"))
-                .compose(info -> InfoReply.parse(info.text()).number("number_of_libraries", 0) == 0
+        return node.run(RedisRequest.INFO_MEMORY)
+                .compose(info -> info.info().number("number_of_libraries", 0) == 0
                         ? Future.succeededFuture()
                         : Future.failedFuture(SourceErrors.describe("list its functions", refusal.error())));
     }

@@ -3,7 +3,6 @@ package io.slotkeeper.agent.copy;
 import io.slotkeeper.agent.node.FreeMemory;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.SlotCommand.CopySlots.Evictions;
@@ -30,8 +29,6 @@ final class KeyInspector {
     private static final int FREE_MEMORY_DIVISOR = 4;
     /** The memory that stays free on the source. It is small, because a migration relieves that node. */
     private static final long SOURCE_RESERVE_BYTES = 256 << 10;
-
-    private static final RedisRequest INFO_MEMORY = NodeRequests.of("INFO", "memory");
 
     private final NodeCommands source;
     private final NodeCommands target;
@@ -167,9 +164,9 @@ final class KeyInspector {
     }
 
     private Future<Void> readMemory() {
-        Future<NodeReply> ofSource = source.run(INFO_MEMORY);
-        Future<NodeReply> ofTarget = target.run(INFO_MEMORY)
-                .compose(reply -> reply.isError("BUSY") || reply.isError("LOADING")
+        Future<NodeReply> ofSource = source.run(RedisRequest.INFO_MEMORY);
+        Future<NodeReply> ofTarget = target.run(RedisRequest.INFO_MEMORY)
+                .compose(reply -> reply.isBusy()
                         ? Future.failedFuture(
                                 "the target is running a long script (BUSY) or loading its data (LOADING)")
                         : Future.succeededFuture(reply));

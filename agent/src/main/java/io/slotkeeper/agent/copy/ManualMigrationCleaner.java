@@ -4,9 +4,9 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.RedisAddress;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -44,7 +44,7 @@ public final class ManualMigrationCleaner {
      * holds keys in them or does not reply.
      */
     public Future<Void> clearSlotStates(SlotSet slots) {
-        return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
+        return node.run(RedisRequest.of("CLUSTER", "NODES")).compose(reply -> {
             ClusterNodesReply nodes = ClusterNodesReply.parse(reply.text());
             List<OpenSlotGroup> open = nodes.myself().openSlots().stream()
                     .filter(group -> group.direction() == Direction.MIGRATING)
@@ -59,7 +59,7 @@ public final class ManualMigrationCleaner {
                     .compose(empty ->
                             node.run(OpenSlotGroup.all(open).union(ownedButImporting).intersect(slots).stream()
                                     .mapToObj(slot ->
-                                            NodeRequests.of("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE"))
+                                            RedisRequest.of("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE"))
                                     .toList()))
                     .mapEmpty();
         });

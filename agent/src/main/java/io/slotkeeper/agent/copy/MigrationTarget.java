@@ -4,7 +4,6 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
@@ -121,7 +120,7 @@ public final class MigrationTarget {
      * only on a TLS connection.
      */
     private Future<NodeReply> clusterNodes() {
-        RedisRequest nodes = NodeRequests.of("CLUSTER", "NODES");
+        RedisRequest nodes = RedisRequest.of("CLUSTER", "NODES");
         if (options.tls().isEmpty() || !options.redis().isUnix()) {
             return source.run(nodes);
         }

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.vertx.core.Future;
 
 /**
@@ -16,7 +16,7 @@ public final class ShutdownCheck {
 
     /** Fails if the node is shutting down. */
     public static Future<Void> requireNotShuttingDown(NodeCommands node) {
-        return node.run(NodeRequests.of("INFO", "server"))
+        return node.run(RedisRequest.INFO_SERVER)
                 .compose(info -> info.text().contains(SHUTDOWN_FIELD)
                         ? Future.failedFuture("the node is shutting down")
                         : Future.succeededFuture());

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.copy;
 import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.resp.RespParser;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
@@ -48,7 +48,7 @@ final class SideEffectTracker {
      * modules}, because {@code MODULE LIST} is often denied.
      */
     static Future<Boolean> isNeeded(NodeCommands node) {
-        return node.run(List.of(NodeRequests.of("INFO", "modules"), NodeRequests.configGet("lua-replicate-commands")))
+        return node.run(List.of(RedisRequest.of("INFO", "modules"), RedisRequest.configGet("lua-replicate-commands")))
                 .map(replies -> mayChangeOtherKeys(replies.get(0))
                         || replies.get(1).fields().containsValue("no"));
     }

@@ -4,7 +4,6 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Declared;
@@ -37,15 +36,14 @@ public final class DeclarationQueries {
                 (name, defaultValue) -> defaults.put(Declared.SETTING + name, defaultValue));
         Declared wanted = new Declared(1, defaults);
         List<RedisRequest> queries = new ArrayList<>(DeclaredSnapshot.queries(wanted));
-        queries.add(NodeRequests.of("INFO", "memory"));
+        queries.add(RedisRequest.INFO_MEMORY);
         return node.run(queries).map(replies -> {
             DeclaredSnapshot snapshot = DeclaredSnapshot.of(wanted, replies);
             SortedMap<String, String> own = new TreeMap<>();
             snapshot.names().forEach(name -> own.put(name, snapshot.rules(name)));
             own.entrySet().removeIf(each -> each.getValue().equals(defaults.get(each.getKey())));
             own.keySet().removeAll(List.of(Declared.USER + agentUser, Declared.USER + "default"));
-            return Outcome.doneWith(new NodeLocalConfig(own).toText())
-                    .withStats(stats(snapshot, replies.get(replies.size() - 1)));
+            return Outcome.doneWith(new NodeLocalConfig(own).toText()).withStats(stats(snapshot, replies.getLast()));
         });
     }
 
@@ -53,7 +51,7 @@ public final class DeclarationQueries {
         Map<String, Long> stats = new HashMap<>();
         stats.put(AgentCommand.ReadLocalConfig.USERS_LISTED, snapshot.isReadable(Declared.USER) ? 1L : 0L);
         if (!memory.isError()) {
-            InfoReply info = InfoReply.parse(memory.text());
+            InfoReply info = memory.info();
             stats.put(
                     AgentCommand.ReadLocalConfig.USED_MEMORY,
                     info.number("used_memory", 0) - info.number("mem_not_counted_for_evict", 0));

@@ -2,9 +2,7 @@ package io.slotkeeper.agent.declare;
 
 import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
-import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -68,8 +66,8 @@ public final class DeclaredReconciler {
      *     unmanaged libraries can exceed the agent's heap
      */
     public DeclaredReconciler(NodeCommands node, NodeCommands bounded, Optional<Credentials> credentials) {
-        this.node = new ServingNode(node);
-        this.bounded = new ServingNode(bounded);
+        this.node = node.serving();
+        this.bounded = bounded.serving();
         this.credentials = credentials;
     }
 
@@ -261,7 +259,7 @@ public final class DeclaredReconciler {
             return Future.succeededFuture(errors);
         }
         // Without an aclfile the node rejects ACL SAVE, and the agent reapplies the users after each start.
-        requests.add(NodeRequests.of("ACL", "SAVE"));
+        requests.add(RedisRequest.of("ACL", "SAVE"));
         return node.run(requests).map(replies -> {
             for (int i = 0; i < names.size(); i++) {
                 if (replies.get(i).isError()) {
@@ -291,19 +289,19 @@ public final class DeclaredReconciler {
 
     static RedisRequest request(String name, String value) {
         if (name.startsWith(Declared.SETTING)) {
-            return NodeRequests.configSet(name.substring(Declared.SETTING.length()), value);
+            return RedisRequest.configSet(name.substring(Declared.SETTING.length()), value);
         }
         if (name.startsWith(Declared.FUNCTION)) {
             return value.isEmpty()
-                    ? NodeRequests.of("FUNCTION", "DELETE", name.substring(Declared.FUNCTION.length()))
-                    : NodeRequests.of("FUNCTION", "LOAD", "REPLACE", value);
+                    ? RedisRequest.of("FUNCTION", "DELETE", name.substring(Declared.FUNCTION.length()))
+                    : RedisRequest.of("FUNCTION", "LOAD", "REPLACE", value);
         }
         String user = name.substring(Declared.USER.length());
         if (value.isEmpty()) {
-            return NodeRequests.of("ACL", "DELUSER", user);
+            return RedisRequest.of("ACL", "DELUSER", user);
         }
         List<String> words = new ArrayList<>(List.of("SETUSER", user, "reset"));
         words.addAll(List.of(value.split(" ", -1)));
-        return NodeRequests.of("ACL", words);
+        return RedisRequest.of("ACL", words);
     }
 }

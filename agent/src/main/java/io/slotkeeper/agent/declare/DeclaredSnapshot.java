@@ -1,8 +1,6 @@
 package io.slotkeeper.agent.declare;
 
-import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.settings.AclRules;
@@ -35,11 +33,11 @@ final class DeclaredSnapshot {
 
     /** Returns the requests that read the snapshot. */
     static List<RedisRequest> queries(Declared wanted) {
-        List<RedisRequest> queries = new ArrayList<>(List.of(NodeRequests.INFO_SERVER, NodeRequests.of("ACL", "LIST")));
-        wanted.of(Declared.SETTING).keySet().forEach(name -> queries.add(NodeRequests.configGet(name)));
+        List<RedisRequest> queries = new ArrayList<>(List.of(RedisRequest.INFO_SERVER, RedisRequest.of("ACL", "LIST")));
+        wanted.of(Declared.SETTING).keySet().forEach(name -> queries.add(RedisRequest.configGet(name)));
         if (hasFunctions(wanted)) {
-            queries.add(NodeRequests.INFO_REPLICATION);
-            queries.add(NodeRequests.of("FUNCTION", "LIST", "WITHCODE"));
+            queries.add(RedisRequest.INFO_REPLICATION);
+            queries.add(RedisRequest.of("FUNCTION", "LIST", "WITHCODE"));
         }
         return queries;
     }
@@ -71,7 +69,7 @@ final class DeclaredSnapshot {
         }
         boolean primary = false;
         if (hasFunctions(wanted)) {
-            primary = InfoReply.parse(replies.get(next).text()).isPrimary();
+            primary = replies.get(next).info().isPrimary();
             NodeReply libraries = replies.get(next + 1);
             if (libraries.isError()) {
                 unreadable.add(Declared.FUNCTION);
@@ -83,8 +81,7 @@ final class DeclaredSnapshot {
                         fields.getOrDefault("library_code", ""));
             }
         }
-        return new DeclaredSnapshot(
-                rules, unreadable, InfoReply.parse(replies.get(0).text()).text("run_id"), primary);
+        return new DeclaredSnapshot(rules, unreadable, replies.get(0).info().text("run_id"), primary);
     }
 
     /** Returns the run ID of the process that replied. */

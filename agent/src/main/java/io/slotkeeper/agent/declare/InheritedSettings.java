@@ -3,11 +3,9 @@ package io.slotkeeper.agent.declare;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServerProcess;
-import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.process.MemoryLimit;
 import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.slotkeeper.core.agent.NodeState;
@@ -37,13 +35,13 @@ public final class InheritedSettings {
     private static final long INTERVAL_MILLIS = 4 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
 
     private static final List<RedisRequest> SECTIONS = List.of(
-            NodeRequests.INFO_SERVER,
-            NodeRequests.INFO_REPLICATION,
-            NodeRequests.of("INFO", "persistence"),
-            NodeRequests.of("INFO", "memory"));
+            RedisRequest.INFO_SERVER,
+            RedisRequest.INFO_REPLICATION,
+            RedisRequest.of("INFO", "persistence"),
+            RedisRequest.INFO_MEMORY);
 
     private static final List<RedisRequest> QUERIES = Stream.concat(
-                    SECTIONS.stream(), SettingsInheritance.NAMES.stream().map(NodeRequests::configGet))
+                    SECTIONS.stream(), SettingsInheritance.NAMES.stream().map(RedisRequest::configGet))
             .toList();
 
     private final Vertx vertx;
@@ -134,14 +132,12 @@ public final class InheritedSettings {
         String runId = node.server().map(ServerProcess::runId).orElse("");
         return memoryLimit
                 .bytes(runId)
-                .compose(limit -> new ServingNode(node).run(QUERIES).map(replies -> reading(replies, limit)));
+                .compose(limit -> node.serving().run(QUERIES).map(replies -> reading(replies, limit)));
     }
 
     private SettingsInheritance.Reading reading(List<NodeReply> replies, long limit) {
-        List<InfoReply> info = replies.stream()
-                .limit(SECTIONS.size())
-                .map(reply -> InfoReply.parse(reply.text()))
-                .toList();
+        List<InfoReply> info =
+                replies.stream().limit(SECTIONS.size()).map(NodeReply::info).toList();
         InfoReply replication = info.get(1);
         Map<String, String> values = new HashMap<>();
         replies.stream().skip(SECTIONS.size()).forEach(reply -> values.putAll(reply.fields()));
@@ -161,9 +157,9 @@ public final class InheritedSettings {
         List<String> names = List.copyOf(changes.keySet());
         List<RedisRequest> requests = names.stream()
                 .flatMap(name ->
-                        Stream.of(NodeRequests.configSet(name, changes.get(name)), NodeRequests.configGet(name)))
+                        Stream.of(RedisRequest.configSet(name, changes.get(name)), RedisRequest.configGet(name)))
                 .toList();
-        return new ServingNode(node).run(requests).map(replies -> {
+        return node.serving().run(requests).map(replies -> {
             List<String> accepted = new ArrayList<>();
             for (int i = 0; i < names.size(); i++) {
                 String name = names.get(i);

@@ -1,9 +1,7 @@
 package io.slotkeeper.agent.driver;
 
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,10 +9,10 @@ import java.util.List;
 /** The commands that erase the keys, functions and data files of a removed node, and the meaning of their replies. */
 public final class Erasure {
     public static final List<RedisRequest> COMMANDS = List.of(
-            NodeRequests.of("FUNCTION", "FLUSH"),
-            NodeRequests.of("FLUSHALL"),
-            NodeRequests.of("SAVE"),
-            NodeRequests.of("INFO", "memory"));
+            RedisRequest.of("FUNCTION", "FLUSH"),
+            RedisRequest.of("FLUSHALL"),
+            RedisRequest.of("SAVE"),
+            RedisRequest.INFO_MEMORY);
 
     private Erasure() {}
 
@@ -22,7 +20,7 @@ public final class Erasure {
     public static Outcome outcome(List<NodeReply> replies) {
         List<String> problems = new ArrayList<>();
         // Redis 6.2 has no functions and rejects the command.
-        if (replies.get(0).isError() && InfoReply.parse(replies.get(3).text()).number("number_of_libraries", 0) > 0) {
+        if (replies.get(0).isError() && replies.get(3).info().number("number_of_libraries", 0) > 0) {
             problems.add("its functions were not deleted (FUNCTION FLUSH: "
                     + replies.get(0).error() + ")");
         }

@@ -5,7 +5,6 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.TimerRequests;
@@ -24,7 +23,7 @@ import java.util.function.Function;
 /** Checks which server replies at another node's address, and whether that server accepts writes. */
 public final class ProbeAddressHandler implements CommandHandler<AgentCommand.ProbeNode> {
     private static final List<RedisRequest> WRITE_STATE = List.of(
-            NodeRequests.INFO_REPLICATION, NodeRequests.configGet(FenceValue.SETTING), TimerRequests.STATISTICS);
+            RedisRequest.INFO_REPLICATION, RedisRequest.configGet(FenceValue.SETTING), TimerRequests.STATISTICS);
 
     private final PeerConnections peers;
     private final Function<AgentCommand.ProbeNode, Future<Presence>> identify;
@@ -59,7 +58,7 @@ public final class ProbeAddressHandler implements CommandHandler<AgentCommand.Pr
         if (replies.stream().anyMatch(NodeReply::isError)) {
             return Optional.empty();
         }
-        InfoReply replication = InfoReply.parse(replies.get(0).text());
+        InfoReply replication = replies.get(0).info();
         boolean fenced = FenceValue.isFence(replies.get(1).fields().getOrDefault(FenceValue.SETTING, ""));
         return Optional.of(new ObservedWrites(
                         fenced || replication.isParked(),

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.driver;
 
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public interface Promotion {
 
     /**
      * Promotes the node and reads its state in the same round trip. That state decides the outcome, so the command is
-     * idempotent. A replica whose full syncs are blocked gets {@link NodeRequests#MARK_AS_ELECTED} first.
+     * idempotent. A replica whose full syncs are blocked gets {@link RedisRequest#MARK_AS_ELECTED} first.
      *
      * @param takeovers must track every command that may promote the node
      * @param stillAllowed must be checked before each further attempt

@@ -1,9 +1,7 @@
 package io.slotkeeper.agent.gate;
 
-import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
@@ -258,8 +256,7 @@ final class ImportSession {
     private void onWaitUnconfirmed() {
         List<PendingReply> waiting =
                 pendingReplies.stream().filter(answer -> answer.awaitsReplica).toList();
-        commands.run(NodeRequests.INFO_REPLICATION)
-                .map(info -> InfoReply.parse(info.text()))
+        commands.info("replication")
                 .map(info -> info.isPrimary() && !info.hasReplicas())
                 .onSuccess(recentImports::setNoReplicas)
                 .otherwise(false)
@@ -322,8 +319,8 @@ final class ImportSession {
     }
 
     private Future<NodeReply> runAsking(String command, Buffer key) {
-        return commands.run(List.of(
-                        RedisRequest.of("ASKING"), RedisRequest.of(command).arg(key)))
+        return commands.run(
+                        List.of(RedisRequest.ASKING, RedisRequest.of(command).arg(key)))
                 .map(replies -> replies.get(1));
     }
 }

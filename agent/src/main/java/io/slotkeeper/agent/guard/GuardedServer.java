@@ -2,9 +2,9 @@ package io.slotkeeper.agent.guard;
 
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.TimerRequests;
 import io.slotkeeper.core.agent.GuardedNode;
 import io.slotkeeper.core.agent.LeaseEffect;
@@ -83,7 +83,7 @@ final class GuardedServer implements GuardedNode {
 
     @Override
     public void liftFence(Runnable onFailure) {
-        node.runAndRefresh(List.of(NodeRequests.configSet(NodeSettings.MIN_REPLICAS, settings.unfencedValue())))
+        node.runAndRefresh(List.of(RedisRequest.configSet(NodeSettings.MIN_REPLICAS, settings.unfencedValue())))
                 .map(replies -> replies.get(0).error())
                 .otherwise(Throwable::toString)
                 .onSuccess(problem -> {
@@ -96,7 +96,7 @@ final class GuardedServer implements GuardedNode {
 
     @Override
     public void unpause(Runnable onFailure) {
-        node.run(NodeRequests.UNPAUSE).onComplete(result -> {
+        node.run(RedisRequest.UNPAUSE).onComplete(result -> {
             if (result.failed() || result.result().isError("BUSY")) {
                 onFailure.run();
             }
@@ -142,8 +142,8 @@ final class GuardedServer implements GuardedNode {
         LOG.info("The node has lost its lease; disconnecting its clients, so that they look up the primary");
         node.run(List.of(
                 TimerRequests.DISCONNECT_CLIENTS,
-                NodeRequests.of("CLIENT", "KILL", "TYPE", "pubsub"),
-                NodeRequests.UNPAUSE));
+                RedisRequest.of("CLIENT", "KILL", "TYPE", "pubsub"),
+                RedisRequest.UNPAUSE));
     }
 
     @Override

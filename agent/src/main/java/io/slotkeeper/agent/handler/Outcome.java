@@ -8,7 +8,6 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * The result of a command handler.
@@ -56,9 +55,8 @@ public record Outcome(Result result, String text, long offset, boolean fresh, Ma
 
     /** Returns {@link #DONE}, or a failure if the node rejected any of the commands. */
     public static Outcome ofReplies(List<NodeReply> replies) {
-        Optional<NodeReply> refused =
-                replies.stream().filter(NodeReply::isError).findFirst();
-        return refused.map(reply -> failed("the node refused: " + reply.error()))
+        return NodeReply.firstError(replies)
+                .map(error -> failed("the node refused: " + error))
                 .orElse(DONE);
     }
 

@@ -2,7 +2,6 @@ package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.safety.HistoryMarker;
@@ -28,22 +27,22 @@ import java.util.stream.Collectors;
 final class ConditionQueries {
     /** The queries that show whether the node accepts writes and new clients. */
     static final List<RedisRequest> OBSTACLES = List.of(
-            NodeRequests.of("INFO", "persistence"),
-            NodeRequests.of("INFO", "clients"),
-            NodeRequests.of("INFO", "memory"),
-            NodeRequests.INFO_REPLICATION,
-            NodeRequests.configGet("stop-writes-on-bgsave-error"),
-            NodeRequests.configGet("save"),
-            NodeRequests.INFO_KEYSPACE,
-            NodeRequests.configGet("bind"),
-            NodeRequests.configGet("protected-mode"),
-            NodeRequests.configGet("*port"),
-            NodeRequests.configGet("*databases"),
-            NodeRequests.configGet("proto-max-bulk-len"));
+            RedisRequest.of("INFO", "persistence"),
+            RedisRequest.of("INFO", "clients"),
+            RedisRequest.INFO_MEMORY,
+            RedisRequest.INFO_REPLICATION,
+            RedisRequest.configGet("stop-writes-on-bgsave-error"),
+            RedisRequest.configGet("save"),
+            RedisRequest.INFO_KEYSPACE,
+            RedisRequest.configGet("bind"),
+            RedisRequest.configGet("protected-mode"),
+            RedisRequest.configGet("*port"),
+            RedisRequest.configGet("*databases"),
+            RedisRequest.configGet("proto-max-bulk-len"));
 
     /** The queries for ACL users and function libraries, which neither replication nor gossip spreads to all nodes. */
     static final List<RedisRequest> LOCAL_CONFIG =
-            List.of(NodeRequests.of("ACL", "LIST"), NodeRequests.of("FUNCTION", "LIST", "WITHCODE"));
+            List.of(RedisRequest.of("ACL", "LIST"), RedisRequest.of("FUNCTION", "LIST", "WITHCODE"));
 
     /** Long enough to distinguish two versions, and too short to recover a password. */
     private static final int DIGEST_BYTES = 3;
@@ -59,25 +58,25 @@ final class ConditionQueries {
         if (replies.stream().limit(4).anyMatch(NodeReply::isError)) {
             return Optional.empty();
         }
-        InfoReply persistence = InfoReply.parse(replies.get(0).text());
+        InfoReply persistence = replies.get(0).info();
         if (persistence.text("rdb_last_bgsave_status").equals("err")
-                && setting(replies.get(4)).equals("yes")
-                && !setting(replies.get(5)).isEmpty()) {
+                && replies.get(4).setting().equals("yes")
+                && !replies.get(5).setting().isEmpty()) {
             return Optional.of(WriteObstacle.DUMP_FAILS);
         }
         if (persistence.number("aof_enabled", 0) == 1
                 && persistence.text("aof_last_write_status").equals("err")) {
             return Optional.of(WriteObstacle.LOG_FAILS);
         }
-        InfoReply clients = InfoReply.parse(replies.get(1).text());
-        InfoReply replication = InfoReply.parse(replies.get(3).text());
+        InfoReply clients = replies.get(1).info();
+        InfoReply replication = replies.get(3).info();
         long connections = clients.number("connected_clients", 0)
                 + clients.number("cluster_connections", 0)
                 + replication.number("connected_slaves", 0);
         if (connections >= clients.number("maxclients", Long.MAX_VALUE)) {
             return Optional.of(WriteObstacle.CLIENTS_FULL);
         }
-        InfoReply memory = InfoReply.parse(replies.get(2).text());
+        InfoReply memory = replies.get(2).info();
         long maxMemory = memory.number("maxmemory", 0);
         long counted = memory.number("used_memory", 0) - memory.number("mem_not_counted_for_evict", 0);
         return maxMemory > 0
@@ -98,17 +97,17 @@ final class ConditionQueries {
 
     /** Returns the {@code repl-backlog-size} from the replies to {@link #OBSTACLES}. */
     static long backlogBytes(List<NodeReply> replies) {
-        return InfoReply.parse(replies.get(3).text()).number("repl_backlog_size", Long.MAX_VALUE);
+        return replies.get(3).info().number("repl_backlog_size", Long.MAX_VALUE);
     }
 
     /** Returns the {@code bind} setting from the replies to {@link #OBSTACLES}. */
     static String bind(List<NodeReply> replies) {
-        return setting(replies.get(7));
+        return replies.get(7).setting();
     }
 
     /** Returns the other settings from those replies that affect which connections are accepted. */
     static String admission(List<NodeReply> replies) {
-        return setting(replies.get(8)) + new TreeMap<>(replies.get(9).fields());
+        return replies.get(8).setting() + new TreeMap<>(replies.get(9).fields());
     }
 
     /** Returns the settings from those replies that decide which of its primary's commands a replica can apply. */
@@ -116,10 +115,6 @@ final class ConditionQueries {
         Map<String, String> settings = new TreeMap<>(replies.get(10).fields());
         settings.putAll(replies.get(11).fields());
         return settings;
-    }
-
-    private static String setting(NodeReply reply) {
-        return reply.size() == 2 ? reply.element(1).text() : "";
     }
 
     /**

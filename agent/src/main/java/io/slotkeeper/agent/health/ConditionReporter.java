@@ -175,8 +175,7 @@ public final class ConditionReporter {
                 .withChecks(host, checks.failed())
                 .withSettings(ConditionQueries.replicationSettings(replies))
                 .withOwnSettings(ownSettings.found())
-                .withAdvisedBacklog(node.state()
-                        .nodeState()
+                .withAdvisedBacklog(node.view()
                         .map(state -> backlog.check(
                                 state, ConditionQueries.backlogBytes(replies), System.nanoTime() / 1_000_000))
                         .orElse(OptionalLong.empty()))

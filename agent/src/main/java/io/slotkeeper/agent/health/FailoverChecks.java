@@ -4,7 +4,6 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.protocol.FailoverCheck;
@@ -123,8 +122,8 @@ public final class FailoverChecks {
         for (String sample : samples) {
             String[] words = sample.split(" ", -1);
             words[0] = options.renamed().of(words[0]);
-            requests.add(NodeRequests.of("COMMAND", "INFO", words[0]));
-            RedisRequest dryRun = NodeRequests.of(
+            requests.add(RedisRequest.of("COMMAND", "INFO", words[0]));
+            RedisRequest dryRun = RedisRequest.of(
                     "ACL",
                     "DRYRUN",
                     options.credentials().flatMap(Credentials::user).orElse("default"));

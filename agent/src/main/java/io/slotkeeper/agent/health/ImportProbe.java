@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -21,10 +20,10 @@ import java.util.regex.Pattern;
 final class ImportProbe {
     private static final int SLOT = KeySlot.of(UnfinishedImport.KEY.getBytes(StandardCharsets.US_ASCII));
     /** Unlike EXISTS and GET, this does not count as a keyspace miss in the server's statistics. */
-    private static final List<RedisRequest> EXISTS = List.of(NodeRequests.of("MEMORY", "USAGE", UnfinishedImport.KEY));
+    private static final List<RedisRequest> EXISTS = List.of(RedisRequest.of("MEMORY", "USAGE", UnfinishedImport.KEY));
     /** Reads only the start of the marker, which holds the source and a counter. */
     private static final List<RedisRequest> READ =
-            List.of(NodeRequests.of("GETRANGE", UnfinishedImport.KEY, "0", "511"));
+            List.of(RedisRequest.of("GETRANGE", UnfinishedImport.KEY, "0", "511"));
 
     private static final Pattern SOURCE = Pattern.compile("\"source\"\\s*:\\s*\"(rediss?://[\\w.:%\\[\\]-]+)\"");
     /** An import rewrites its marker every second, but may wait longer for a source to start its full sync. */

@@ -3,7 +3,6 @@ package io.slotkeeper.agent.health;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.bus.connection.PeriodicTimer;
@@ -24,12 +23,12 @@ import java.util.regex.Pattern;
 public final class LoadReporter {
     private static final long REPORT_INTERVAL_MILLIS = 7 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
     private static final List<RedisRequest> QUERIES = List.of(
-            NodeRequests.of("INFO", "clients"),
-            NodeRequests.of("INFO", "memory"),
-            NodeRequests.of("INFO", "stats"),
-            NodeRequests.of("INFO", "commandstats"),
-            NodeRequests.INFO_REPLICATION,
-            NodeRequests.of("INFO", "cpu"));
+            RedisRequest.of("INFO", "clients"),
+            RedisRequest.INFO_MEMORY,
+            RedisRequest.of("INFO", "stats"),
+            RedisRequest.of("INFO", "commandstats"),
+            RedisRequest.INFO_REPLICATION,
+            RedisRequest.of("INFO", "cpu"));
     /**
      * The number of the agent's own connections: for probes, for the replication history marker, and for these
      * statistics.
@@ -113,17 +112,16 @@ public final class LoadReporter {
         if (replies.stream().anyMatch(NodeReply::isError)) {
             return;
         }
-        InfoReply clients = InfoReply.parse(replies.get(0).text());
-        InfoReply memory = InfoReply.parse(replies.get(1).text());
-        InfoReply stats = InfoReply.parse(replies.get(2).text());
+        InfoReply clients = replies.get(0).info();
+        InfoReply memory = replies.get(1).info();
+        InfoReply stats = replies.get(2).info();
         Map<String, Long> values = new TreeMap<>();
         values.put(NodeLoad.MEMORY_BYTES, memory.number("used_memory", 0));
         values.put(NodeLoad.MEMORY_LIMIT_BYTES, memory.number("maxmemory", 0));
         // A replica counts its primary among its clients.
-        long others = OWN_CONNECTIONS + (InfoReply.parse(replies.get(4).text()).linkUp() ? 1 : 0);
+        long others = OWN_CONNECTIONS + (replies.get(4).info().linkUp() ? 1 : 0);
         // The agent of a standalone server also subscribes to the hellos of Sentinels.
-        others +=
-                node.state().nodeState().filter(ReportedNodeState::isStandalone).isPresent() ? 1 : 0;
+        others += node.is(ReportedNodeState::isStandalone) ? 1 : 0;
         values.put(NodeLoad.CLIENTS, Math.max(0, clients.number("connected_clients", 0) - others));
         values.put(NodeLoad.SLOWEST_ANSWER_MICROS, slowestNanos / 1000);
         slowestNanos = 0;

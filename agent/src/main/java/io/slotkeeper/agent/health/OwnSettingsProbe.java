@@ -3,7 +3,6 @@ package io.slotkeeper.agent.health;
 import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ReplicationLogin;
@@ -40,7 +39,7 @@ final class OwnSettingsProbe {
             wanted.put(ReplicationLogin.PASSWORD, agent.password().reveal());
         });
         List<RedisRequest> queries =
-                wanted.keySet().stream().map(NodeRequests::configGet).toList();
+                wanted.keySet().stream().map(RedisRequest::configGet).toList();
         Future<List<NodeReply>> current =
                 settings.isConfigured(state.runId()) ? Future.succeededFuture(List.of()) : node.run(queries);
         return current.map(replies -> {

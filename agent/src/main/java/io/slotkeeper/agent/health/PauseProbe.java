@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.vertx.core.Future;
@@ -12,7 +11,7 @@ import java.util.Optional;
  * script, even an empty one, but still answers the agent's other queries. Runs on the agent's event loop.
  */
 final class PauseProbe {
-    private static final RedisRequest EMPTY_SCRIPT = NodeRequests.of("EVAL", "return 0", "0");
+    private static final RedisRequest EMPTY_SCRIPT = RedisRequest.of("EVAL", "return 0", "0");
     /**
      * The number of unanswered checks that indicates a pause. The pauses of a switchover or a slot migration are much
      * shorter.

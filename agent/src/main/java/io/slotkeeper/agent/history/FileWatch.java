@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.history;
 
 import io.slotkeeper.agent.node.InfoReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServerProcess;
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FileWatch {
     /** Reads the settings of the AOF. */
-    static final RedisRequest SETTINGS = NodeRequests.configGet("*append*");
+    static final RedisRequest SETTINGS = RedisRequest.configGet("*append*");
 
     /** The name of a process whose files the agent cannot see. No later process lists it. */
     private static final String UNSEEN = "unseen";

@@ -4,7 +4,6 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
@@ -40,11 +39,11 @@ public final class ReplicationHistoryWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationHistoryWatch.class);
     private static final long CHECK_INTERVAL_NANOS = 1_000_000_000;
     private static final List<RedisRequest> QUERIES = List.of(
-            NodeRequests.INFO_SERVER,
-            NodeRequests.INFO_REPLICATION,
-            NodeRequests.of("INFO", "stats"),
-            NodeRequests.of("INFO", "persistence"),
-            NodeRequests.of("FUNCTION", "LIST", "LIBRARYNAME", HistoryMarker.LIBRARY, "WITHCODE"),
+            RedisRequest.INFO_SERVER,
+            RedisRequest.INFO_REPLICATION,
+            RedisRequest.of("INFO", "stats"),
+            RedisRequest.of("INFO", "persistence"),
+            RedisRequest.of("FUNCTION", "LIST", "LIBRARYNAME", HistoryMarker.LIBRARY, "WITHCODE"),
             FileWatch.SETTINGS);
 
     private final String agent;
@@ -118,8 +117,8 @@ public final class ReplicationHistoryWatch {
             if (replies.subList(0, 4).stream().anyMatch(NodeReply::isError)) {
                 return Future.succeededFuture();
             }
-            InfoReply server = InfoReply.parse(replies.get(0).text());
-            InfoReply reported = InfoReply.parse(replies.get(1).text());
+            InfoReply server = replies.get(0).info();
+            InfoReply reported = replies.get(1).info();
             InfoReply replication = reported.isParked()
                     ? reported.asPrimary(nodeState.replicationId(), nodeState.resumePoint())
                     : reported;
@@ -127,8 +126,8 @@ public final class ReplicationHistoryWatch {
                 // The two connections lead to different processes, so one of them is about to break.
                 return Future.succeededFuture();
             }
-            InfoReply stats = InfoReply.parse(replies.get(2).text());
-            InfoReply persistence = InfoReply.parse(replies.get(3).text());
+            InfoReply stats = replies.get(2).info();
+            InfoReply persistence = replies.get(3).info();
             Optional<ReplicationHistory> history = parseHistory(replies.get(4));
             DataReport read = report(server, replication, history);
             diagnoseLink(replication, server.number("uptime_in_seconds", 0));
@@ -213,7 +212,7 @@ public final class ReplicationHistoryWatch {
     private Future<Void> writeMarker(DataReport report, InfoReply replication, long changes) {
         ReplicationHistory next = dataTracker.nextHistory(replication.text("master_replid"), replication.offset());
         List<String> words = HistoryMarker.command(next);
-        return node.run(List.of(NodeRequests.of(words.get(0), words.subList(1, words.size()))))
+        return node.run(List.of(RedisRequest.of(words.get(0), words.subList(1, words.size()))))
                 .map(replies -> {
                     if (replies.get(0).isError()) {
                         // The marker can fail like any other write, for example when memory is full. The next check

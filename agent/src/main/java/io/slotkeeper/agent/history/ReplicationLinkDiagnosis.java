@@ -6,9 +6,9 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.RedisAddress;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ReplicationLogin;
 import io.slotkeeper.agent.node.SideConnection;
 import io.vertx.core.Future;
@@ -60,7 +60,7 @@ final class ReplicationLinkDiagnosis {
         SideConnection primaryConnection = new SideConnection(vertx, options, address);
         return ReplicationLogin.read(node)
                 .compose(login -> primaryConnection
-                        .run(Stream.concat(login.auth().stream(), Stream.of(NodeRequests.of("PING")))
+                        .run(Stream.concat(login.auth().stream(), Stream.of(RedisRequest.PING))
                                 .toList())
                         .compose(replies -> renewIfOutdated(node, primaryConnection, login, isRejected(replies))
                                 .map(explain(replies, primary))))
@@ -77,7 +77,7 @@ final class ReplicationLinkDiagnosis {
         if (!rejected || !settings.isManaged() || agent.isEmpty()) {
             return Future.succeededFuture();
         }
-        return primary.run(List.of(NodeRequests.login(agent.get()))).compose(replies -> {
+        return primary.run(List.of(RedisRequest.login(agent.get()))).compose(replies -> {
             if (replies.get(0).isError()) {
                 return Future.succeededFuture();
             }
@@ -96,7 +96,7 @@ final class ReplicationLinkDiagnosis {
                     + " rejects the replica's user and password: set the replica's masteruser and masterauth to credentials that "
                     + primary + " accepts";
         }
-        if (replies.get(replies.size() - 1).isError("NOAUTH")) {
+        if (replies.getLast().isError("NOAUTH")) {
             return primary + " requires a password, but the replica has none: set the replica's masterauth";
         }
         return primary

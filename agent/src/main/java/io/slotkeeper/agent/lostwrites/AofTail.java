@@ -2,7 +2,7 @@ package io.slotkeeper.agent.lostwrites;
 
 import io.slotkeeper.agent.history.AofReader;
 import io.slotkeeper.agent.node.InfoReply;
-import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.process.ProcessFiles;
 import io.slotkeeper.core.safety.ReplicationHistory;
@@ -49,7 +49,7 @@ final class AofTail {
             boolean restarted)
             throws IOException {
         Map<String, String> settings =
-                node.run(NodeRequests.configGet("*append*")).fields();
+                node.run(RedisRequest.configGet("*append*")).fields();
         if (!"yes".equals(settings.get("appendonly")) || !settings.containsKey("appenddirname")) {
             return Tail.unreadable("the server has " + (restarted ? "restarted" : "become a replica")
                     + " without an AOF of Redis 7 or later");
@@ -62,7 +62,7 @@ final class AofTail {
         if (parts.isEmpty()) {
             return Tail.unreadable("the AOF has been rewritten");
         }
-        Path file = parts.get(parts.size() - 1);
+        Path file = parts.getLast();
         long size = Files.size(file);
         Start start = findStart(file, size, Math.max(0, size - store.room() / 4), stream, received);
         try (FileChannel channel = FileChannel.open(file);

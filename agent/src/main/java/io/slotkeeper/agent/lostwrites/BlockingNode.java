@@ -3,7 +3,6 @@ package io.slotkeeper.agent.lostwrites;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
@@ -68,7 +67,7 @@ final class BlockingNode implements Closeable {
     }
 
     InfoReply info(String section) throws IOException {
-        return InfoReply.parse(run(NodeRequests.of("INFO", section)).text());
+        return run(RedisRequest.of("INFO", section)).info();
     }
 
     /** Opens the replication stream after an offset. It announces no port and acknowledges nothing, so it is not taken for a replica. */

@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.lostwrites;
 
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.resp.CommandStream;
 import io.slotkeeper.resp.DatabaseKey;
@@ -139,7 +138,7 @@ final class EntryWriter {
         } else if (command.truncated()) {
             names = List.of();
         } else {
-            RedisRequest query = NodeRequests.of("COMMAND", "GETKEYS");
+            RedisRequest query = RedisRequest.of("COMMAND", "GETKEYS");
             command.words().forEach(query::arg);
             names = node.run(query).elements().stream().map(NodeReply::bytes).toList();
         }

@@ -2,9 +2,8 @@ package io.slotkeeper.agent.lostwrites;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.node.InfoReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.process.ProcessFiles;
 import io.slotkeeper.bus.connection.TimeLimit;
@@ -171,12 +170,9 @@ public final class LostWritesSaver {
             readValues(current);
         } else if (!current.rechecked && System.nanoTime() - current.beganNanos > CATCH_UP_NANOS) {
             current.rechecked = true;
-            current.tail.onSuccess(tail -> node.run(NodeRequests.INFO_REPLICATION)
+            current.tail.onSuccess(tail -> node.run(RedisRequest.INFO_REPLICATION)
                     .onSuccess(reply -> {
-                        if (InfoReply.parse(reply.text())
-                                        .lowestAcknowledgedOffset()
-                                        .orElse(0)
-                                < tail.end()) {
+                        if (reply.info().lowestAcknowledgedOffset().orElse(0) < tail.end()) {
                             readValues(current);
                         }
                     }));
@@ -236,7 +232,7 @@ public final class LostWritesSaver {
         fork = fork.filter(known -> known.previousReplicationId().equals(served.get()))
                 .or(() -> Optional.of(command));
         if (settlement.isEmpty()) {
-            node.state().nodeState().ifPresent(view -> fallBackToAof(view, served.get(), fork.get()));
+            node.view().ifPresent(view -> fallBackToAof(view, served.get(), fork.get()));
         }
         settlement = settlement.or(() -> beginSettlement(served.get(), fork.get()));
         Optional<Outcome> result = settlement.filter(Future::isComplete).map(Future::result);
@@ -262,14 +258,10 @@ public final class LostWritesSaver {
     private Optional<Future<Outcome>> beginSettlement(String stream, AgentCommand.SettleLostWrites command) {
         if (capture.isEmpty()) {
             // A partial resync, as after a switchover, proves that the successor has everything.
-            return node.state()
-                    .nodeState()
+            return node.view()
                     .filter(ReportedNodeState::linkUp)
-                    .map(view -> node.run(NodeRequests.INFO_REPLICATION)
-                            .map(reply -> InfoReply.parse(reply.text())
-                                    .resumed()
-                                    .replicationId()
-                                    .equals(stream))
+                    .map(view -> node.run(RedisRequest.INFO_REPLICATION)
+                            .map(reply -> reply.info().resumed().replicationId().equals(stream))
                             .otherwise(false)
                             .map(continued -> continued
                                     ? Outcome.DONE

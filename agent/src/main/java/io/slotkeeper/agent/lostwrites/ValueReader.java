@@ -2,7 +2,6 @@ package io.slotkeeper.agent.lostwrites;
 
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.resp.DatabaseKey;
 import io.slotkeeper.resp.SavedEntry;
@@ -40,7 +39,7 @@ final class ValueReader {
         this.node = node;
         this.runId = runId;
         this.maxBytes = maxBytes;
-        this.keyspace = node.run(NodeRequests.INFO_KEYSPACE).text();
+        this.keyspace = node.run(RedisRequest.INFO_KEYSPACE).text();
     }
 
     /** Returns the databases that have keys, or else the first one. */
@@ -80,7 +79,7 @@ final class ValueReader {
         for (DatabaseKey key : keys) {
             queries.add(select(key));
             queries.add(RedisRequest.of("TYPE").arg(key.bytes()));
-            queries.add(NodeRequests.of("MEMORY", "USAGE")
+            queries.add(RedisRequest.of("MEMORY", "USAGE")
                     .arg(key.bytes())
                     .arg("SAMPLES")
                     .arg(samples));
@@ -117,10 +116,10 @@ final class ValueReader {
             queries.add(RedisRequest.of("DUMP").arg(each.key().bytes()).cutReplyAfter(each.limit()));
             queries.add(preview.cutReplyAfter(PREVIEW_BYTES));
         }
-        queries.add(NodeRequests.of("INFO"));
+        queries.add(RedisRequest.of("INFO"));
         long now = System.currentTimeMillis();
         List<NodeReply> replies = node.run(queries);
-        if (!hasOwnData(replies.get(replies.size() - 1).text())) {
+        if (!hasOwnData(replies.getLast().text())) {
             return false;
         }
         List<Key> underestimated = new ArrayList<>();

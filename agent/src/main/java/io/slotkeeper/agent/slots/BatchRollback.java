@@ -4,7 +4,6 @@ import io.slotkeeper.agent.copy.MigrationTarget;
 import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.slot.SlotSet;
@@ -44,8 +43,7 @@ final class BatchRollback {
     private static final long MAX_PAUSE_MILLIS = 2_000;
 
     private static final int TRAILING_PROBES = 3;
-    private static final RedisRequest PAUSE = NodeRequests.of("CLIENT", "PAUSE", Long.toString(PAUSE_MILLIS), "WRITE");
-    private static final RedisRequest ASKING = NodeRequests.of("ASKING");
+    private static final RedisRequest PAUSE = RedisRequest.of("CLIENT", "PAUSE", Long.toString(PAUSE_MILLIS), "WRITE");
 
     private final Vertx vertx;
     private final NodeCommands node;
@@ -72,10 +70,7 @@ final class BatchRollback {
                 .filter(i -> i == 0 || i >= keys.size() - TRAILING_PROBES)
                 .boxed()
                 .flatMap(i -> Stream.of(
-                        RedisRequest.of("MULTI"),
-                        RedisRequest.of("PTTL").arg(keys.get(i)),
-                        PAUSE,
-                        RedisRequest.of("EXEC")))
+                        RedisRequest.MULTI, RedisRequest.of("PTTL").arg(keys.get(i)), PAUSE, RedisRequest.EXEC))
                 .toList();
     }
 
@@ -135,7 +130,8 @@ final class BatchRollback {
             return Future.succeededFuture(keys);
         }
         List<RedisRequest> reads = keys.stream()
-                .flatMap(key -> Stream.of(ASKING, RedisRequest.of("PTTL").arg(key)))
+                .flatMap(key ->
+                        Stream.of(RedisRequest.ASKING, RedisRequest.of("PTTL").arg(key)))
                 .toList();
         return node.run(reads).compose(replies -> {
             List<Buffer> held = new ArrayList<>();

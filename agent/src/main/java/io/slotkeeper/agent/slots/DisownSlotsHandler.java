@@ -4,7 +4,6 @@ import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -32,10 +31,6 @@ public final class DisownSlotsHandler implements CommandHandler<SlotCommand.Diso
     }
 
     private SlotSet claimedSlots(SlotCommand.DisownSlots command) {
-        return node.state()
-                .nodeState()
-                .map(ReportedNodeState::slots)
-                .orElse(SlotSet.empty())
-                .intersect(command.slots());
+        return node.slots().intersect(command.slots());
     }
 }

@@ -2,12 +2,9 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
-import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
-import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
@@ -35,11 +32,11 @@ final class HiddenKeys {
      * permission cannot be mistaken for "no".
      */
     static Future<Boolean> areHiddenBy(NodeCommands node) {
-        return new ServingNode(node).run(NodeRequests.INFO_SERVER).compose(reply -> {
+        return node.serving().run(RedisRequest.INFO_SERVER).compose(reply -> {
             if (reply.isError()) {
                 return Future.failedFuture(reply.error());
             }
-            return Future.succeededFuture(InfoReply.parse(reply.text()).supports(Capability.HIDES_KEYS));
+            return Future.succeededFuture(reply.info().supports(Capability.HIDES_KEYS));
         });
     }
 
@@ -48,7 +45,7 @@ final class HiddenKeys {
      * hidden.
      */
     static Future<List<NodeReply>> count(NodeCommands node, SlotSet slots) {
-        return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
+        return node.run(RedisRequest.of("CLUSTER", "NODES")).compose(reply -> {
             if (reply.isError()) {
                 return Future.succeededFuture(List.of(reply));
             }
@@ -70,7 +67,7 @@ final class HiddenKeys {
      * the source node, and a count of zero proves nothing after that.
      */
     static Future<Void> requireVisible(NodeCommands node, SlotSet slots) {
-        return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
+        return node.run(RedisRequest.of("CLUSTER", "NODES")).compose(reply -> {
             if (reply.isError()) {
                 return Future.failedFuture(reply.error());
             }

@@ -2,7 +2,6 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
 import io.vertx.core.Future;
@@ -18,8 +17,6 @@ import java.util.List;
 final class KeyDeletion {
     /** A batch of this size blocks clients for about a third of a millisecond, and replicas for twice as long. */
     private static final int BATCH_KEYS = 96;
-
-    private static final RedisRequest ASKING = NodeRequests.of("ASKING");
 
     private final KeyLister lister;
     private final Deleter deleter;
@@ -92,6 +89,6 @@ final class KeyDeletion {
         for (NodeReply name : names) {
             unlink.arg(name.bytes());
         }
-        return List.of(ASKING, unlink);
+        return List.of(RedisRequest.ASKING, unlink);
     }
 }

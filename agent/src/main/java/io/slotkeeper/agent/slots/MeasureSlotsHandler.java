@@ -8,7 +8,6 @@ import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.SlotCommand.MeasureSlots;
 import io.slotkeeper.core.protocol.SlotUsage;
@@ -53,14 +52,9 @@ public final class MeasureSlotsHandler implements CommandHandler<MeasureSlots> {
     @Override
     public Future<Outcome> handle(MeasureSlots command, Validity validity) {
         // A replica serves its primary's keys only after READONLY.
-        return run(List.of(
-                        RedisRequest.of("READONLY"),
-                        NodeRequests.of("CLUSTER", "NODES"),
-                        NodeRequests.of("INFO", "memory")))
+        return run(List.of(RedisRequest.of("READONLY"), RedisRequest.of("CLUSTER", "NODES"), RedisRequest.INFO_MEMORY))
                 .compose(replies -> servedSlots(replies.get(1)).containsAll(command.slots())
-                        ? new Measurement(
-                                        command, InfoReply.parse(replies.get(2).text()))
-                                .start()
+                        ? new Measurement(command, replies.get(2).info()).start()
                         : Future.succeededFuture(Outcome.failed("the node does not serve all slots of its shard")))
                 .recover(Outcome::fromFailure);
     }
@@ -134,7 +128,7 @@ public final class MeasureSlotsHandler implements CommandHandler<MeasureSlots> {
 
         private Future<Void> readStats() {
             long last = Math.min(KeySlot.SLOTS, cursor + STEP_SLOTS) - 1;
-            RedisRequest request = NodeRequests.of("CLUSTER", "SLOT-STATS", "SLOTSRANGE")
+            RedisRequest request = RedisRequest.of("CLUSTER", "SLOT-STATS", "SLOTSRANGE")
                     .arg(cursor)
                     .arg(last);
             return node.run(request).map(reply -> {

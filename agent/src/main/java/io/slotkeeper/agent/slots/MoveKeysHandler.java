@@ -4,10 +4,8 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
-import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
 import io.slotkeeper.core.protocol.MoveProblem;
@@ -85,8 +83,7 @@ public final class MoveKeysHandler implements CommandHandler<SlotCommand.MoveKey
     }
 
     private Future<Outcome> awaitReplica() {
-        return node.run(NodeRequests.INFO_REPLICATION)
-                .map(reply -> InfoReply.parse(reply.text()))
+        return node.info("replication")
                 .compose(info -> info.hasReplicas()
                         ? ReplicaConfirmation.await(node, info.offset())
                         : Future.succeededFuture(true))

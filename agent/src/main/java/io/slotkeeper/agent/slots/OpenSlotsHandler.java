@@ -6,10 +6,8 @@ import io.slotkeeper.agent.node.FreeMemory;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
-import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.HistoryFork;
@@ -36,8 +34,6 @@ public final class OpenSlotsHandler {
     /** The number of commands for each slot: COUNTKEYSINSLOT, SETSLOT, COUNTKEYSINSLOT. */
     private static final int COMMANDS_PER_SLOT = 3;
 
-    private static final RedisRequest INFO_MEMORY = NodeRequests.of("INFO", "memory");
-
     private final NodeWatch node;
     private final NodeCommands slowConnection;
     private final TraitsReader traits;
@@ -55,8 +51,8 @@ public final class OpenSlotsHandler {
     private record OpenSlot(int slot, Direction direction, NodeId peer) {}
 
     public Future<Outcome> count(SlotCommand.CountKeys command, Validity validity) {
-        return new ServingNode(node)
-                .run(List.of(INFO_MEMORY, NodeRequests.INFO_REPLICATION))
+        return node.serving()
+                .run(List.of(RedisRequest.INFO_MEMORY, RedisRequest.INFO_REPLICATION))
                 .compose(nodeInfo -> count(command.slots())
                         .compose(counts -> OtherDatabases.count(node, command.slots())
                                 .map(others -> counted(counts, others, nodeInfo))))
@@ -87,7 +83,7 @@ public final class OpenSlotsHandler {
         stats.put(SlotCommand.CountKeys.KEYS, keys);
         FreeMemory.parse(nodeInfo.get(0).text())
                 .ifPresent(free -> stats.put(SlotCommand.CountKeys.MEMORY_LEFT, free.bytes()));
-        InfoReply replication = InfoReply.parse(nodeInfo.get(1).text());
+        InfoReply replication = nodeInfo.get(1).info();
         HistoryFork.of(replication.text("master_replid"), replication.resumed())
                 .ifPresent(fork -> stats.putAll(fork.toMap()));
         return outcome.result() == Result.DONE ? Outcome.doneAt(keys).withStats(stats) : outcome;
@@ -104,7 +100,7 @@ public final class OpenSlotsHandler {
      * Clears the state on the replicas. Valkey replicates {@code SETSLOT} even if the slot is not open on the primary.
      */
     private Future<Outcome> closeOnReplicas(SlotSet slots) {
-        if (node.state().nodeState().filter(ReportedNodeState::mayBeValkey).isEmpty()) {
+        if (!node.is(ReportedNodeState::mayBeValkey)) {
             return Future.succeededFuture(Outcome.DONE.markFresh());
         }
         return slowConnection
@@ -113,13 +109,7 @@ public final class OpenSlotsHandler {
     }
 
     private List<OpenSlot> open(SlotSet slots) {
-        return node
-                .state()
-                .nodeState()
-                .map(ReportedNodeState::anomalies)
-                .orElse(TopologyAnomalies.NONE)
-                .openSlots()
-                .stream()
+        return node.view().map(ReportedNodeState::anomalies).orElse(TopologyAnomalies.NONE).openSlots().stream()
                 .flatMap(open -> open.slots().intersect(slots).stream()
                         .mapToObj(slot -> new OpenSlot(slot, open.direction(), open.peer())))
                 .toList();

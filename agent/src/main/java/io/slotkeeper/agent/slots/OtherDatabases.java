@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -23,14 +22,10 @@ record OtherDatabases(SlotSet slots, long keys) {
 
     /** Counts the keys. Fails if the node refuses one of the commands. */
     static Future<OtherDatabases> count(WatchedNode node, SlotSet slots) {
-        if (slots.isEmpty()
-                || node.state()
-                        .nodeState()
-                        .filter(ReportedNodeState::mayBeValkey)
-                        .isEmpty()) {
+        if (slots.isEmpty() || !node.is(ReportedNodeState::mayBeValkey)) {
             return Future.succeededFuture(NONE);
         }
-        return lastReply(node, List.of(NodeRequests.INFO_KEYSPACE)).compose(info -> {
+        return lastReply(node, List.of(RedisRequest.INFO_KEYSPACE)).compose(info -> {
             Future<OtherDatabases> all = Future.succeededFuture(NONE);
             for (int database : Keyspace.parse(info.text()).otherDatabases()) {
                 all = all.compose(before ->
@@ -43,9 +38,9 @@ record OtherDatabases(SlotSet slots, long keys) {
     /** Returns the counting commands as a transaction, so that the connection cannot be left in the other database. */
     private static List<RedisRequest> countRequests(int database, SlotSet slots) {
         List<RedisRequest> requests = new ArrayList<>(
-                List.of(RedisRequest.of("MULTI"), RedisRequest.of("SELECT").arg(database)));
+                List.of(RedisRequest.MULTI, RedisRequest.of("SELECT").arg(database)));
         requests.addAll(SlotRequests.count(slots));
-        requests.addAll(List.of(RedisRequest.of("SELECT").arg(0), RedisRequest.of("EXEC")));
+        requests.addAll(List.of(RedisRequest.of("SELECT").arg(0), RedisRequest.EXEC));
         return requests;
     }
 
@@ -56,7 +51,7 @@ record OtherDatabases(SlotSet slots, long keys) {
                         .findFirst()
                         .map(refusal -> Future.<NodeReply>failedFuture(
                                 "the keys in databases other than 0 cannot be counted: " + refusal.error()))
-                        .orElseGet(() -> Future.succeededFuture(replies.get(replies.size() - 1))));
+                        .orElseGet(() -> Future.succeededFuture(replies.getLast())));
     }
 
     private OtherDatabases plus(SlotSet countedSlots, NodeReply exec) {

@@ -7,10 +7,8 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
-import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
 import io.slotkeeper.agent.slots.SlotLanes.SlotRequest;
@@ -54,7 +52,7 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
     private static final Pattern BLOCKED_CLIENT =
             Pattern.compile(" name=(?!slotkeeper-agent )[^\\n]* flags=[A-Za-z]*b");
 
-    private static final RedisRequest CLIENT_LIST = NodeRequests.of("CLIENT", "LIST", "TYPE", "normal");
+    private static final RedisRequest CLIENT_LIST = RedisRequest.of("CLIENT", "LIST", "TYPE", "normal");
 
     private final Vertx vertx;
     private final NodeCommands node;
@@ -130,7 +128,7 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
         Matcher copy = COPY_CONNECTION.matcher(clients);
         while (copy.find()) {
             if (SlotSet.parse(copy.group(2)).intersects(slots)) {
-                kills.add(NodeRequests.of("CLIENT", "KILL", "ID", copy.group(1)));
+                kills.add(RedisRequest.of("CLIENT", "KILL", "ID", copy.group(1)));
             }
         }
         return kills.isEmpty() ? Future.succeededFuture() : node.run(kills);
@@ -205,7 +203,7 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
      * assigned to their owner explicitly.
      */
     private Future<List<NodeReply>> setImporting(SlotCommand.PurgeSlots command, List<Integer> slots) {
-        return node.run(NodeRequests.of("CLUSTER", "NODES")).compose(reply -> {
+        return node.run(RedisRequest.of("CLUSTER", "NODES")).compose(reply -> {
             ClusterNodesReply nodes = ClusterNodesReply.parse(reply.text());
             if (nodes.myself().primary().isPresent()) {
                 return Future.succeededFuture(List.of(NodeReply.error("the node is a replica")));
@@ -240,7 +238,7 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
      */
     private Future<Outcome> close(SlotCommand.PurgeSlots command) {
         initiallyNonEmpty.remove(command.slots());
-        return node.run(NodeRequests.of("CLUSTER", "NODES"))
+        return node.run(RedisRequest.of("CLUSTER", "NODES"))
                 .map(reply -> OpenSlotGroup.all(
                                 ClusterNodesReply.parse(reply.text()).myself().openSlots())
                         .intersect(command.slots()))
@@ -251,8 +249,8 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
                         : lanes.send(command.slots().stream()
                                 .mapToObj(slot -> new SlotRequest(slot, SlotRequests.setStable(slot)))
                                 .toList()))
-                .compose(closed -> node.run(NodeRequests.INFO_REPLICATION))
-                .map(replication -> InfoReply.parse(replication.text()))
+                .compose(closed -> node.run(RedisRequest.INFO_REPLICATION))
+                .map(NodeReply::info)
                 .compose(info -> info.onlineReplicas() > 0
                         ? ReplicaConfirmation.await(node, info.offset())
                         : Future.succeededFuture(true))

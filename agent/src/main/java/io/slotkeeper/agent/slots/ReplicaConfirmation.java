@@ -1,8 +1,6 @@
 package io.slotkeeper.agent.slots;
 
-import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.vertx.core.Future;
 import java.util.List;
@@ -24,15 +22,15 @@ final class ReplicaConfirmation {
      * @param offset the node's replication offset after the last write
      */
     static Future<Boolean> await(NodeCommands node, long offset) {
-        return node.run(List.of(waitRequest(FIRST_WAIT_MILLIS), NodeRequests.INFO_REPLICATION))
-                .compose(replies -> replies.get(0).number() > 0
-                                || InfoReply.parse(replies.get(1).text()).isConfirmed(offset)
-                        ? Future.succeededFuture(true)
-                        : node.run(waitRequest(TIMEOUT_MILLIS - FIRST_WAIT_MILLIS))
-                                .map(confirmed -> confirmed.number() > 0));
+        return node.run(List.of(waitRequest(FIRST_WAIT_MILLIS), RedisRequest.INFO_REPLICATION))
+                .compose(replies ->
+                        replies.get(0).number() > 0 || replies.get(1).info().isConfirmed(offset)
+                                ? Future.succeededFuture(true)
+                                : node.run(waitRequest(TIMEOUT_MILLIS - FIRST_WAIT_MILLIS))
+                                        .map(confirmed -> confirmed.number() > 0));
     }
 
     private static RedisRequest waitRequest(int millis) {
-        return NodeRequests.of("WAIT", "1", Integer.toString(millis));
+        return RedisRequest.of("WAIT", "1", Integer.toString(millis));
     }
 }

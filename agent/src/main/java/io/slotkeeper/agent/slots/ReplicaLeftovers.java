@@ -4,7 +4,6 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
@@ -75,8 +74,8 @@ final class ReplicaLeftovers {
         if (slots.isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
-        return node.run(NodeRequests.of("INFO")).compose(info -> {
-            InfoReply primaryInfo = InfoReply.parse(info.text());
+        return node.run(RedisRequest.of("INFO")).compose(info -> {
+            InfoReply primaryInfo = info.info();
             if (primaryInfo.onlineReplicas() == 0 || primaryInfo.supports(Capability.REPLICATES_SLOT_DELETION)) {
                 return Future.succeededFuture(Optional.empty());
             }
@@ -96,7 +95,7 @@ final class ReplicaLeftovers {
     private Future<Optional<Found>> count(RedisAddress address, SlotSet slots, InfoReply primaryInfo) {
         SideConnection connection = new SideConnection(vertx, options, address);
         List<RedisRequest> requests = new ArrayList<>(SlotRequests.count(slots));
-        requests.add(NodeRequests.INFO_REPLICATION);
+        requests.add(RedisRequest.INFO_REPLICATION);
         return TimeLimit.within(vertx, REPLY_TIMEOUT_MILLIS, connection.run(requests))
                 .map(replies -> Optional.of(
                                 new Found(address, SlotKeyCount.of(slots, replies), primaryInfo.onlineReplicas()))
@@ -107,7 +106,7 @@ final class ReplicaLeftovers {
     }
 
     private static boolean isReplicating(NodeReply replication, InfoReply primaryInfo) {
-        InfoReply info = InfoReply.parse(replication.text());
+        InfoReply info = replication.info();
         return !info.isPrimary()
                 && info.text("master_link_status").equals("up")
                 && info.text("master_replid").equals(primaryInfo.text("master_replid"));
@@ -148,7 +147,7 @@ final class ReplicaLeftovers {
             requests.addAll(KeyDeletion.unlinkRequests(List.of(name)));
         });
         // Wait for the replicas; otherwise the next listing would return the same keys.
-        requests.add(NodeRequests.of("WAIT", Long.toString(onlineReplicas), "100"));
+        requests.add(RedisRequest.of("WAIT", Long.toString(onlineReplicas), "100"));
         return node.run(requests)
                 .compose(replies -> replies.stream()
                         .filter(NodeReply::isError)

@@ -5,9 +5,7 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
-import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.agent.SaveProgress;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.MoveStats;
@@ -27,10 +25,10 @@ public final class SaveDataHandler implements CommandHandler<SlotCommand.SaveDat
     private static final long FORGET_AFTER_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final List<RedisRequest> READ = List.of(
-            NodeRequests.of("INFO", "server"),
-            NodeRequests.of("INFO", "persistence"),
-            NodeRequests.INFO_REPLICATION,
-            NodeRequests.configGet("appendfsync"));
+            RedisRequest.INFO_SERVER,
+            RedisRequest.of("INFO", "persistence"),
+            RedisRequest.INFO_REPLICATION,
+            RedisRequest.configGet("appendfsync"));
 
     private final Vertx vertx;
     private final NodeCommands node;
@@ -42,7 +40,7 @@ public final class SaveDataHandler implements CommandHandler<SlotCommand.SaveDat
     /** @param name the node's address, for messages */
     public SaveDataHandler(Vertx vertx, NodeCommands node, String name) {
         this.vertx = vertx;
-        this.node = new ServingNode(node);
+        this.node = node.serving();
         this.name = name;
     }
 
@@ -69,7 +67,7 @@ public final class SaveDataHandler implements CommandHandler<SlotCommand.SaveDat
                 case FAILED -> failure("the save has failed");
                 case WAIT -> pollAgain(progress, replyNanos);
                 case BGSAVE, BGREWRITEAOF ->
-                    node.run(NodeRequests.of(step.name())).compose(reply -> {
+                    node.run(RedisRequest.of(step.name())).compose(reply -> {
                         boolean busy = reply.error().contains("in progress")
                                 || reply.error().contains("child process");
                         if (!reply.isError()) {

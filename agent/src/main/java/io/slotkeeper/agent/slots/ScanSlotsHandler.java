@@ -152,7 +152,7 @@ public final class ScanSlotsHandler implements CommandHandler<SlotCommand.ScanSl
             List<CountedSlot> batch = new ArrayList<>();
             for (long sum = 0;
                     !smallSlots.isEmpty() && sum <= max;
-                    sum += batch.get(batch.size() - 1).keys()) {
+                    sum += batch.getLast().keys()) {
                 batch.add(smallSlots.remove());
             }
             send(batch.stream().map(slot -> script(slot)).toList(), replies -> {

@@ -5,10 +5,8 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
-import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.slots.SlotLanes.SlotRequest;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.KeysLeft;
@@ -61,7 +59,7 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
     }
 
     private Future<Outcome> set(SlotStateChange stateChange, Validity validity) {
-        Optional<ReportedNodeState> nodeState = node.state().nodeState();
+        Optional<ReportedNodeState> nodeState = node.view();
         boolean replica = nodeState.filter(v -> v.role() == NodeRole.REPLICA).isPresent();
         boolean own = nodeState.filter(v -> v.id().equals(stateChange.node())).isPresent();
         if (replica) {
@@ -101,7 +99,7 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
      * returns.
      */
     private Future<List<NodeReply>> raiseEpoch() {
-        List<RedisRequest> requests = new ArrayList<>(List.of(NodeRequests.of("CLUSTER", "BUMPEPOCH")));
+        List<RedisRequest> requests = new ArrayList<>(List.of(RedisRequest.of("CLUSTER", "BUMPEPOCH")));
         node.clusterNodes()
                 .ifPresent(nodes -> nodes.lines().stream()
                         .filter(line ->
@@ -165,10 +163,8 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
         List<OpenSlotGroup> marked =
                 node.clusterNodes().map(nodes -> nodes.myself().openSlots()).orElse(List.of());
         SlotSet open = OpenSlotGroup.all(marked);
-        SlotSet owned = node.clusterNodes()
-                .flatMap(nodes -> nodes.node(stateChange.node()))
-                .map(ClusterNodeLine::slots)
-                .orElse(SlotSet.empty());
+        SlotSet owned =
+                node.clusterNode(stateChange.node()).map(ClusterNodeLine::slots).orElse(SlotSet.empty());
         SlotSet upToDate = switch (stateChange.kind()) {
             case NODE -> owned.minus(open);
             case STABLE -> SlotSet.all().minus(open);
@@ -197,7 +193,7 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
     private Future<Outcome> clearIfEmpty(SlotStateChange stateChange, Validity validity) {
         int[] slots = stateChange.slots().stream().toArray();
         List<RedisRequest> counts = SlotRequests.count(stateChange.slots());
-        return new ServingNode(node).run(counts).compose(replies -> {
+        return node.serving().run(counts).compose(replies -> {
             for (int i = 0; i < slots.length; i++) {
                 if (replies.get(i).number() > 0) {
                     return Future.succeededFuture(Outcome.failed(KeysLeft.message(slots[i])));
@@ -225,8 +221,7 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
     }
 
     private boolean knowsOwner(SlotStateChange stateChange) {
-        return node.clusterNodes()
-                .flatMap(nodes -> nodes.node(stateChange.node()))
+        return node.clusterNode(stateChange.node())
                 .filter(line -> line.slots().containsAll(stateChange.slots()))
                 .isPresent();
     }

@@ -15,9 +15,6 @@ record SizedKey(Buffer key, long bytes) {
     /** The size that is assumed for a value that cannot be measured. */
     private static final long UNKNOWN_BYTES = 4096;
 
-    /** Needed because keys are also moved out of a node that only imports their slot. */
-    private static final RedisRequest ASKING = RedisRequest.of("ASKING");
-
     /**
      * The sample size for suspect keys; the server's default is five elements. A key with more elements than this
      * always counts as big.
@@ -32,7 +29,7 @@ record SizedKey(Buffer key, long bytes) {
      */
     static Future<List<SizedKey>> measure(NodeCommands node, List<NodeReply> names, Set<Buffer> suspects) {
         return node.run(names.stream()
-                        .flatMap(name -> Stream.of(ASKING, usage(name.bytes(), suspects)))
+                        .flatMap(name -> Stream.of(RedisRequest.ASKING, usage(name.bytes(), suspects)))
                         .toList())
                 .map(replies -> IntStream.range(0, names.size())
                         .mapToObj(i -> of(names.get(i).bytes(), replies.get(2 * i + 1)))

@@ -4,7 +4,6 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.protocol.Capability;
@@ -41,7 +40,7 @@ public final class SlotLanes {
     private static final int SPARE_CLIENTS = 4 * EXTRA_LANES;
 
     private static final List<RedisRequest> INFO_REQUESTS =
-            List.of(NodeRequests.INFO_SERVER, NodeRequests.of("INFO", "clients"), NodeRequests.INFO_REPLICATION);
+            List.of(RedisRequest.INFO_SERVER, RedisRequest.of("INFO", "clients"), RedisRequest.INFO_REPLICATION);
 
     private final Vertx vertx;
     private final NodeCommands mainConnection;
@@ -81,10 +80,10 @@ public final class SlotLanes {
         if (replies.stream().anyMatch(NodeReply::isError)) {
             return false;
         }
-        InfoReply clients = InfoReply.parse(replies.get(1).text());
+        InfoReply clients = replies.get(1).info();
         long usedConnections = clients.number("connected_clients", 0) + clients.number("cluster_connections", 0);
-        return InfoReply.parse(replies.get(0).text()).supports(Capability.VALKEY_CLUSTER)
-                && InfoReply.parse(replies.get(2).text()).onlineReplicas() > 0
+        return replies.get(0).info().supports(Capability.VALKEY_CLUSTER)
+                && replies.get(2).info().onlineReplicas() > 0
                 && clients.number("maxclients", 0) - usedConnections >= SPARE_CLIENTS;
     }
 

@@ -2,7 +2,6 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.SlotStateChange;
@@ -60,7 +59,7 @@ public final class SlotRequests {
     }
 
     public static RedisRequest meet(ClusterNodeLine line) {
-        return NodeRequests.of(
+        return RedisRequest.of(
                 "CLUSTER", "MEET", line.host(), Integer.toString(line.port()), Integer.toString(line.busPort()));
     }
 
@@ -98,7 +97,7 @@ public final class SlotRequests {
         for (int from = 0; from < all.size(); from += MAX_SLOTS_PER_REQUEST) {
             List<String> words = new ArrayList<>(List.of(subcommand));
             words.addAll(all.subList(from, Math.min(all.size(), from + MAX_SLOTS_PER_REQUEST)));
-            requests.add(NodeRequests.of("CLUSTER", words));
+            requests.add(RedisRequest.of("CLUSTER", words));
         }
         return requests;
     }
@@ -112,7 +111,7 @@ public final class SlotRequests {
         // Avoid a transaction, which Redis 7.0 refuses when it is out of memory.
         List<String> words = new ArrayList<>(List.of("DELSLOTS"));
         slots.stream().mapToObj(Integer::toString).forEach(words::add);
-        return slots.isEmpty() ? List.of() : List.of(NodeRequests.of("CLUSTER", words));
+        return slots.isEmpty() ? List.of() : List.of(RedisRequest.of("CLUSTER", words));
     }
 
     /** Returns {@code MEMORY USAGE} for a key. The server samples only a few elements of a collection. */

@@ -4,7 +4,6 @@ import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.map.NodeId;
@@ -38,7 +37,7 @@ public final class TakeSlotsHandler implements CommandHandler<SlotCommand.TakeSl
     @Override
     public Future<Outcome> handle(SlotCommand.TakeSlots command, Validity validity) {
         return node.refresh().compose(read -> {
-            Optional<ReportedNodeState> nodeState = node.state().nodeState().filter(v -> v.role() == NodeRole.PRIMARY);
+            Optional<ReportedNodeState> nodeState = node.view().filter(v -> v.role() == NodeRole.PRIMARY);
             if (nodeState.isEmpty()) {
                 return Future.succeededFuture(Outcome.failed(
                                 "the node is not a primary, so it cannot own slots; send the command to its primary")
@@ -57,7 +56,7 @@ public final class TakeSlotsHandler implements CommandHandler<SlotCommand.TakeSl
      * otherwise get a higher config epoch than its successor.
      */
     private Future<Outcome> claim(SlotCommand.TakeSlots command, NodeId self, SlotSet missing) {
-        return node.run(NodeRequests.of("CLUSTER", "BUMPEPOCH"))
+        return node.run(RedisRequest.of("CLUSTER", "BUMPEPOCH"))
                 .compose(bumped -> assign(self, missing.stream().boxed().toList()))
                 .compose(taken -> node.refresh())
                 .map(refreshed -> verifyOwnership(command));
@@ -70,13 +69,13 @@ public final class TakeSlotsHandler implements CommandHandler<SlotCommand.TakeSl
         }
         int size = Math.min(BATCH_SIZE, slots.size());
         List<RedisRequest> requests = slots.subList(0, size).stream()
-                .map(slot -> NodeRequests.of("CLUSTER", "SETSLOT", Integer.toString(slot), "NODE", self.hex()))
+                .map(slot -> RedisRequest.of("CLUSTER", "SETSLOT", Integer.toString(slot), "NODE", self.hex()))
                 .toList();
         return slowConnection.run(requests).compose(replies -> assign(self, slots.subList(size, slots.size())));
     }
 
     private Outcome verifyOwnership(SlotCommand.TakeSlots command) {
-        SlotSet owned = node.state().nodeState().map(ReportedNodeState::slots).orElse(SlotSet.empty());
+        SlotSet owned = node.slots();
         return owned.containsAll(command.slots())
                 ? Outcome.DONE.markFresh()
                 : Outcome.failed("the node still does not own slots "

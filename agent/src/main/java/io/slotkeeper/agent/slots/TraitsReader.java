@@ -3,9 +3,7 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
-import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.MigrationTraits;
 import io.slotkeeper.core.protocol.Persistence;
@@ -52,7 +50,7 @@ final class TraitsReader {
     private boolean mayUseAcl = true;
 
     TraitsReader(NodeCommands node) {
-        this.node = new ServingNode(node);
+        this.node = node.serving();
     }
 
     Future<MigrationTraits> read() {
@@ -60,10 +58,10 @@ final class TraitsReader {
         COMMANDS.forEach(command -> commandInfo.arg(command.split(" ", 2)[0]));
         return node.run(List.of(
                         commandInfo,
-                        NodeRequests.of("INFO", "modules"),
-                        NodeRequests.INFO_KEYSPACE,
-                        NodeRequests.configGet("appendonly"),
-                        NodeRequests.configGet("save")))
+                        RedisRequest.of("INFO", "modules"),
+                        RedisRequest.INFO_KEYSPACE,
+                        RedisRequest.configGet("appendonly"),
+                        RedisRequest.configGet("save")))
                 .compose(replies -> listIndexes(replies.get(0))
                         .compose(listed -> denied().map(denied -> traits(replies, listed, denied))));
     }
@@ -112,7 +110,7 @@ final class TraitsReader {
         if (!mayUseAcl) {
             return Future.succeededFuture(Set.of());
         }
-        return node.run(NodeRequests.of("ACL", "WHOAMI"))
+        return node.run(RedisRequest.of("ACL", "WHOAMI"))
                 .compose(user -> user.isError()
                         ? Future.succeededFuture(List.of(user))
                         : node.run(COMMANDS.stream()

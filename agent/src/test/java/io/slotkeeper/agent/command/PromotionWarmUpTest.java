@@ -8,7 +8,6 @@ import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.cluster.ClusterDriver;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
@@ -78,7 +77,7 @@ class PromotionWarmUpTest {
         @Override
         public Future<List<NodeReply>> run(List<RedisRequest> requests) {
             return Future.succeededFuture(requests.stream()
-                    .map(request -> request == NodeRequests.INFO_REPLICATION ? "role:master" : "OK")
+                    .map(request -> request == RedisRequest.INFO_REPLICATION ? "role:master" : "OK")
                     .map(text -> NodeReply.of(RespWriter.bytes(text)))
                     .toList());
         }

@@ -5,7 +5,6 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.SlotRequests;
@@ -33,7 +32,7 @@ final class AssignSlotsHandler implements CommandHandler<SlotCommand.AssignSlots
     @Override
     public Future<Outcome> handle(SlotCommand.AssignSlots command, Validity validity) {
         return node.refresh().compose(read -> {
-            Optional<ReportedNodeState> nodeState = node.state().nodeState();
+            Optional<ReportedNodeState> nodeState = node.view();
             Optional<ClusterNodesReply> nodes = node.clusterNodes();
             if (nodeState.isEmpty() || nodes.isEmpty()) {
                 return Future.succeededFuture(Outcome.failed(
@@ -73,7 +72,7 @@ final class AssignSlotsHandler implements CommandHandler<SlotCommand.AssignSlots
         if (setEpoch) {
             // Redis rejects this if the node already knows other nodes or has an epoch, and then resolves the epochs
             // itself.
-            requests.add(NodeRequests.of("CLUSTER", "SET-CONFIG-EPOCH", Long.toString(command.configEpoch())));
+            requests.add(RedisRequest.of("CLUSTER", "SET-CONFIG-EPOCH", Long.toString(command.configEpoch())));
         }
         boolean ranges = nodeState.implies(Capability.SLOT_RANGES);
         requests.addAll(ranges ? addRanges(missing) : SlotRequests.chunked("ADDSLOTS", missing));
@@ -84,8 +83,7 @@ final class AssignSlotsHandler implements CommandHandler<SlotCommand.AssignSlots
     }
 
     private Outcome verifyOwnership(SlotSet slots, Outcome outcome) {
-        SlotSet missing = slots.minus(
-                node.state().nodeState().map(ReportedNodeState::slots).orElse(SlotSet.empty()));
+        SlotSet missing = slots.minus(node.slots());
         if (missing.isEmpty()) {
             return Outcome.DONE.markFresh();
         }
@@ -101,6 +99,6 @@ final class AssignSlotsHandler implements CommandHandler<SlotCommand.AssignSlots
             words.add(Integer.toString(range.first()));
             words.add(Integer.toString(range.last()));
         });
-        return List.of(NodeRequests.of("CLUSTER", words));
+        return List.of(RedisRequest.of("CLUSTER", words));
     }
 }

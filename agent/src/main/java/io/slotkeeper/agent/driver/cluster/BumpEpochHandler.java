@@ -5,8 +5,8 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.EpochReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -35,7 +35,7 @@ final class BumpEpochHandler implements CommandHandler<AgentCommand.BumpEpoch> {
         if (!conflict.isEmpty()) {
             return Future.succeededFuture(Outcome.failed(conflict));
         }
-        return node.runAndRefresh(List.of(NodeRequests.of("CLUSTER", "BUMPEPOCH")))
+        return node.runAndRefresh(List.of(RedisRequest.of("CLUSTER", "BUMPEPOCH")))
                 .map(replies -> outcome(replies.get(0), command.above()).markFresh());
     }
 

@@ -8,11 +8,9 @@ import io.slotkeeper.agent.driver.PeerConnections;
 import io.slotkeeper.agent.driver.ProbeAddressHandler;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
-import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.agent.node.WatchedNode;
@@ -111,7 +109,7 @@ public final class ClusterDriver implements NodeDriver {
     /** Unlike the save that follows a change of roles, {@code SAVECONFIG} does not make the server exit if it fails. */
     @Override
     public Future<Boolean> canSaveRole() {
-        return node.run(NodeRequests.of("CLUSTER", "SAVECONFIG"))
+        return node.run(RedisRequest.of("CLUSTER", "SAVECONFIG"))
                 .map(reply -> !reply.isError() || !reply.error().contains("saving the cluster"));
     }
 
@@ -152,9 +150,9 @@ public final class ClusterDriver implements NodeDriver {
     }
 
     private void addMigrationHandlers(Registry registry, CutoverPause cutoverPause) {
-        NodeCommands side = new ServingNode(new SideConnection(vertx, options));
+        NodeCommands side = new SideConnection(vertx, options).serving();
         SideConnection firstLane = new SideConnection(vertx, options);
-        NodeCommands slotStateConnection = new ServingNode(firstLane);
+        NodeCommands slotStateConnection = firstLane.serving();
         SlotLanes lanes = new SlotLanes(vertx, options, firstLane);
         registry.on(
                 CommandType.TAKE_SLOTS, SlotCommand.TakeSlots.class, new TakeSlotsHandler(node, slotStateConnection));

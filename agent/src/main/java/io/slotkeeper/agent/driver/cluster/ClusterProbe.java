@@ -4,7 +4,6 @@ import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.core.map.NodeId;
@@ -30,20 +29,20 @@ final class ClusterProbe implements TopologyProbe {
     @Override
     public List<RedisRequest> lightRequests() {
         return List.of(
-                NodeRequests.of("CLUSTER", "INFO"),
+                RedisRequest.of("CLUSTER", "INFO"),
                 // Sent only to detect loading: every loading server rejects this with LOADING, and no server rejects it
                 // with MASTERDOWN.
-                NodeRequests.of("CLUSTER", "COUNTKEYSINSLOT", "0"));
+                RedisRequest.of("CLUSTER", "COUNTKEYSINSLOT", "0"));
     }
 
     @Override
     public List<RedisRequest> fullRequests() {
-        return List.of(NodeRequests.of("CLUSTER", "NODES"));
+        return List.of(RedisRequest.of("CLUSTER", "NODES"));
     }
 
     @Override
     public RedisRequest settingsRequest() {
-        return NodeRequests.configGet("cluster-*");
+        return RedisRequest.configGet("cluster-*");
     }
 
     @Override
@@ -88,7 +87,7 @@ final class ClusterProbe implements TopologyProbe {
     @Override
     public void readLight(List<NodeReply> replies, InfoReply replication) {
         this.replication = replication;
-        cluster = InfoReply.parse(replies.get(0).text());
+        cluster = replies.get(0).info();
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.StaleReplica;
 import io.slotkeeper.agent.node.WatchedNode;
@@ -46,14 +45,14 @@ final class ClusterPromotion implements Promotion {
     private static final long PARTIAL_SLOTS_TIMEOUT_NANOS = 500_000_000L;
 
     private static final long GOSSIP_POLL_MILLIS = 2;
-    private static final RedisRequest TAKEOVER = NodeRequests.of("CLUSTER", "FAILOVER", "TAKEOVER");
+    private static final RedisRequest TAKEOVER = RedisRequest.of("CLUSTER", "FAILOVER", "TAKEOVER");
 
     /**
      * A takeover that is not propagated. During a takeover, Valkey 9 deletes keys in other nodes' slots and then
      * propagates the takeover as a write. That command terminates its replicas, and the node repeats the takeover
      * whenever it loads its AOF.
      */
-    private static final RedisRequest UNREPLICATED_TAKEOVER = NodeRequests.of(
+    private static final RedisRequest UNREPLICATED_TAKEOVER = RedisRequest.of(
             "EVAL", "redis.set_repl(redis.REPL_NONE) return redis.call('CLUSTER', 'FAILOVER', 'TAKEOVER')", "0");
 
     private final Vertx vertx;
@@ -101,7 +100,7 @@ final class ClusterPromotion implements Promotion {
     public Future<Outcome> execute(
             AgentCommand.Promote command, PendingTakeovers takeovers, BooleanSupplier stillAllowed) {
         Optional<Takeover> slots = takeover(command);
-        Optional<NodeId> before = node.state().nodeState().flatMap(ReportedNodeState::primary);
+        Optional<NodeId> before = node.view().flatMap(ReportedNodeState::primary);
         boolean unannounced = !slotsOf(slots, Takeover::slotsToAdd).isEmpty();
         return takeovers
                 .track(send(command, slots, stillAllowed), node)
@@ -114,7 +113,7 @@ final class ClusterPromotion implements Promotion {
                     Optional<NodeId> tiedPrimary = before.filter(this::hasEpochTie);
                     return tiedPrimary.isEmpty()
                             ? Future.succeededFuture(outcome)
-                            : node.runAndRefresh(List.of(NodeRequests.of(
+                            : node.runAndRefresh(List.of(RedisRequest.of(
                                             "CLUSTER",
                                             "FORGET",
                                             tiedPrimary.get().hex())))
@@ -148,7 +147,7 @@ final class ClusterPromotion implements Promotion {
     }
 
     private boolean mayBeValkey() {
-        return node.state().nodeState().filter(ReportedNodeState::mayBeValkey).isPresent();
+        return node.is(ReportedNodeState::mayBeValkey);
     }
 
     /**
@@ -156,10 +155,7 @@ final class ClusterPromotion implements Promotion {
      * seconds after they are back.
      */
     private void shortenRejoinDelayIfNeeded() {
-        boolean refuses = node.state()
-                .nodeState()
-                .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY && !nodeState.clusterOk())
-                .isPresent();
+        boolean refuses = node.is(nodeState -> nodeState.role() == NodeRole.PRIMARY && !nodeState.clusterOk());
         if (refuses) {
             shortenRejoinDelay.run();
         }
@@ -174,13 +170,11 @@ final class ClusterPromotion implements Promotion {
      * resolved the tie.
      */
     private boolean hasEpochTie(NodeId before) {
-        long own = node.state()
-                .nodeState()
+        long own = node.view()
                 .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY)
                 .map(ReportedNodeState::configEpoch)
                 .orElse(Long.MAX_VALUE);
-        return node.clusterNodes()
-                .flatMap(nodes -> nodes.node(before))
+        return node.clusterNode(before)
                 .filter(line -> line.configEpoch() >= own)
                 .isPresent();
     }
@@ -203,21 +197,14 @@ final class ClusterPromotion implements Promotion {
         command.formerPrimaries().stream()
                 .filter(this::isClaimUnknown)
                 .forEach(former -> requests.add(
-                        NodeRequests.of("CLUSTER", "FORGET", former.node().hex())));
-        boolean promoted = node.state()
-                .nodeState()
-                .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY)
-                .isPresent();
+                        RedisRequest.of("CLUSTER", "FORGET", former.node().hex())));
+        boolean promoted = node.isPrimary();
         if (!promoted && requests.size() > 1) {
-            requests.add(0, NodeRequests.of("MULTI"));
-            requests.add(NodeRequests.of("EXEC"));
+            requests.add(0, RedisRequest.MULTI);
+            requests.add(RedisRequest.EXEC);
         }
-        if (!promoted
-                && node.state()
-                        .nodeState()
-                        .filter(ReportedNodeState::fullSyncBlocked)
-                        .isPresent()) {
-            requests.add(0, NodeRequests.MARK_AS_ELECTED);
+        if (!promoted && node.is(ReportedNodeState::fullSyncBlocked)) {
+            requests.add(0, RedisRequest.MARK_AS_ELECTED);
         }
         return requests;
     }
@@ -228,13 +215,11 @@ final class ClusterPromotion implements Promotion {
      * or does not know its latest epoch.
      */
     private boolean isClaimUnknown(FormerPrimary former) {
-        boolean follows = node.state()
-                .nodeState()
+        boolean follows = node.view()
                 .flatMap(ReportedNodeState::primary)
                 .filter(former.node()::equals)
                 .isPresent();
-        return node.clusterNodes()
-                .flatMap(nodes -> nodes.node(former.node()))
+        return node.clusterNode(former.node())
                 .filter(line -> !follows || line.configEpoch() < former.configEpoch())
                 .isPresent();
     }
@@ -279,8 +264,7 @@ final class ClusterPromotion implements Promotion {
 
     /** Predicts the takeover from the node's last reported state; empty if the node is not a replica. */
     private Optional<Takeover> takeover(AgentCommand.Promote command) {
-        return node.state()
-                .nodeState()
+        return node.view()
                 .filter(nodeState -> nodeState.role() == NodeRole.REPLICA)
                 .flatMap(nodeState -> node.clusterNodes())
                 .map(nodes -> new Takeover(
@@ -293,7 +277,7 @@ final class ClusterPromotion implements Promotion {
     private SlotSet slotsOfUpstreamPrimary() {
         return followedPrimary()
                 .flatMap(ClusterNodeLine::primary)
-                .flatMap(upper -> node.clusterNodes().flatMap(nodes -> nodes.node(upper)))
+                .flatMap(node::clusterNode)
                 .map(ClusterNodeLine::slots)
                 .orElse(SlotSet.empty());
     }
@@ -303,17 +287,13 @@ final class ClusterPromotion implements Promotion {
      * and a handshake announces all slots.
      */
     private List<RedisRequest> meetRequests() {
-        return node.state()
-                .nodeState()
+        return node.view()
                 .flatMap(nodeState -> node.clusterNodes().map(nodes -> SlotRequests.meetAll(nodes, nodeState.id())))
                 .orElse(List.of());
     }
 
     private Optional<ClusterNodeLine> followedPrimary() {
-        return node.state()
-                .nodeState()
-                .flatMap(ReportedNodeState::primary)
-                .flatMap(primary -> node.clusterNodes().flatMap(nodes -> nodes.node(primary)));
+        return node.view().flatMap(ReportedNodeState::primary).flatMap(node::clusterNode);
     }
 
     private Outcome verifyPromotion(SlotSet slots, String error) {
@@ -321,7 +301,7 @@ final class ClusterPromotion implements Promotion {
             return Outcome.unknown(
                     "the node replied to the takeover (" + error + ") but did not report its resulting state");
         }
-        Optional<ReportedNodeState> nodeState = node.state().nodeState();
+        Optional<ReportedNodeState> nodeState = node.view();
         if (nodeState.filter(v -> v.isPrimaryOf(slots)).isPresent()) {
             return Outcome.DONE;
         }

@@ -10,8 +10,8 @@ import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.FinishedCopies;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.MoveProblem;
@@ -119,7 +119,7 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
      * keys would be left behind.
      */
     private Future<Void> requireOnlyDatabase0() {
-        return node.run(NodeRequests.INFO_KEYSPACE)
+        return node.run(RedisRequest.INFO_KEYSPACE)
                 .map(info -> Keyspace.parse(info.text()).otherDatabases())
                 .compose(others -> others.isEmpty()
                         ? Future.succeededFuture()
@@ -167,9 +167,7 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
      */
     private Future<Boolean> copyRest(SlotCopy running, SlotCommand.CopySlots command, long offset) {
         Future<Void> databases =
-                watch.state().nodeState().filter(ReportedNodeState::mayBeValkey).isPresent()
-                        ? requireOnlyDatabase0()
-                        : Future.succeededFuture();
+                watch.is(ReportedNodeState::mayBeValkey) ? requireOnlyDatabase0() : Future.succeededFuture();
         return running.finish(command.within(pause.remainingCopyMillis()), offset)
                 .compose(databases::map);
     }
@@ -179,8 +177,7 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
      * the copied keys are not authoritative.
      */
     private Outcome verifyStillOwned(SlotSet slots, Outcome paused) {
-        boolean stillOwned = watch.state()
-                .nodeState()
+        boolean stillOwned = watch.view()
                 .filter(nodeState -> nodeState.slots().containsAll(slots))
                 .filter(nodeState -> !nodeState.anomalies().open().intersects(slots))
                 .isPresent();

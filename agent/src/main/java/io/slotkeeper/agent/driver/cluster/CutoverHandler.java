@@ -7,8 +7,6 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
-import io.slotkeeper.agent.node.InfoReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.SlotRequests;
@@ -33,7 +31,7 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
     private static final long EPOCH_TIMEOUT_NANOS = 600_000_000;
 
     private static final long EPOCH_POLL_MILLIS = 10;
-    private static final RedisRequest CLUSTER_INFO = NodeRequests.of("CLUSTER", "INFO");
+    private static final RedisRequest CLUSTER_INFO = RedisRequest.of("CLUSTER", "INFO");
 
     private final Vertx vertx;
     private final SlotCutovers cutovers;
@@ -78,7 +76,7 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
      */
     private Future<Void> raiseTargetEpoch(SlotCutover cutover, NodeId target, long deadlineNanos) {
         return node.run(CLUSTER_INFO).compose(info -> {
-            long sourceEpoch = InfoReply.parse(info.text()).number("cluster_my_epoch", Long.MAX_VALUE);
+            long sourceEpoch = info.info().number("cluster_my_epoch", Long.MAX_VALUE);
             return cutover.raiseEpoch().compose(epoch -> {
                 if (epoch > sourceEpoch) {
                     return Future.succeededFuture();
@@ -123,11 +121,8 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
     /** Completes when the source has learned that it no longer owns the slots. */
     private Future<Void> awaitOwnershipLoss(SlotSet slots, int pollsLeft) {
         return node.refresh().compose(read -> {
-            boolean owns = node.state()
-                    .nodeState()
-                    .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY
-                            && nodeState.slots().intersects(slots))
-                    .isPresent();
+            boolean owns = node.is(nodeState ->
+                    nodeState.role() == NodeRole.PRIMARY && nodeState.slots().intersects(slots));
             if (!owns) {
                 return Future.succeededFuture();
             }

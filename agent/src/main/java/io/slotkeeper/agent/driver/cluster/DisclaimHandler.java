@@ -47,9 +47,6 @@ final class DisclaimHandler implements CommandHandler<AgentCommand.DropSlotClaim
     }
 
     private boolean claimsNothing() {
-        return node.state()
-                .nodeState()
-                .filter(nodeState -> nodeState.slots().isEmpty())
-                .isPresent();
+        return node.is(nodeState -> nodeState.slots().isEmpty());
     }
 }

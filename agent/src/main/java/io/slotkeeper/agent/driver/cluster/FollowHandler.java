@@ -5,10 +5,8 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
-import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -23,7 +21,7 @@ import java.util.Optional;
 final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
     /** Advances the replication offset by waiting 1 ms for more replicas than exist. */
     private static final List<RedisRequest> ADVANCE_OFFSET =
-            List.of(NodeRequests.of("CLIENT", "UNPAUSE"), NodeRequests.of("WAIT", "1000", "1"));
+            List.of(RedisRequest.UNPAUSE, RedisRequest.of("WAIT", "1000", "1"));
 
     private final NodeWatch node;
     private final MislabeledReplica mislabeled;
@@ -56,10 +54,7 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
                                     "it is replicating but lists itself as a primary, which is a server bug; restart the node"));
         }
         // A primary gets here only if it was just seen without slots and keys.
-        boolean isPrimary = node.state()
-                .nodeState()
-                .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY)
-                .isPresent();
+        boolean isPrimary = node.isPrimary();
         return (isPrimary ? forceFullSync() : Future.succeededFuture(""))
                 .compose(refusal -> refusal.isEmpty()
                         ? replicate(primary)
@@ -91,11 +86,11 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
     }
 
     private Future<InfoReply> replication() {
-        return new ServingNode(node).run(NodeRequests.INFO_REPLICATION).map(reply -> InfoReply.parse(reply.text()));
+        return node.serving().info("replication");
     }
 
     private Future<Outcome> replicate(NodeId primary) {
-        List<RedisRequest> requests = new ArrayList<>(List.of(NodeRequests.of("CLUSTER", "REPLICATE", primary.hex())));
+        List<RedisRequest> requests = new ArrayList<>(List.of(RedisRequest.of("CLUSTER", "REPLICATE", primary.hex())));
         requests.addAll(announcements(primary));
         return node.runAndRefresh(requests)
                 .map(replies -> verifyFollows(primary, replies.get(0).error()));
@@ -129,8 +124,7 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
     }
 
     private boolean follows(NodeId primary) {
-        return node.state()
-                .nodeState()
+        return node.view()
                 .filter(nodeState -> nodeState.role() == NodeRole.REPLICA)
                 .flatMap(ReportedNodeState::primary)
                 .filter(primary::equals)
@@ -138,7 +132,7 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
     }
 
     private Optional<String> obstacle(NodeId primary) {
-        Optional<ReportedNodeState> nodeState = node.state().nodeState();
+        Optional<ReportedNodeState> nodeState = node.view();
         Optional<ClusterNodesReply> nodes = node.clusterNodes();
         if (nodeState.isEmpty() || nodes.isEmpty()) {
             return Optional.of(

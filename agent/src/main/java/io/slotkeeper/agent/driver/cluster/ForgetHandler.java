@@ -5,8 +5,8 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
@@ -35,7 +35,7 @@ final class ForgetHandler implements CommandHandler<AgentCommand.Forget> {
             Future<Outcome> forgotten = forgettable.isEmpty()
                     ? Future.succeededFuture(Outcome.DONE)
                     : node.runAndRefresh(forgettable.stream()
-                                    .map(line -> NodeRequests.of(
+                                    .map(line -> RedisRequest.of(
                                             "CLUSTER", "FORGET", line.id().hex()))
                                     .toList())
                             .map(Outcome::ofReplies);

@@ -5,7 +5,6 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.bus.HostNames;
@@ -120,7 +119,7 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
 
     private static List<RedisRequest> meetRequests(List<Endpoint> peers) {
         return peers.stream()
-                .map(peer -> NodeRequests.of(
+                .map(peer -> RedisRequest.of(
                         "CLUSTER",
                         "MEET",
                         peer.host(),
@@ -156,22 +155,15 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
      * gossip message, up to several seconds later.
      */
     private boolean isNewOwner() {
-        return node.state()
-                .nodeState()
-                .filter(nodeState -> nodeState.keys() == 0 && !nodeState.slots().isEmpty())
-                .isPresent();
+        return node.is(nodeState -> nodeState.keys() == 0 && !nodeState.slots().isEmpty());
     }
 
     /**
      * Returns whether the node is joining: it is a primary without slots whose {@code cluster_state} is not {@code ok}.
      */
     private boolean isJoining() {
-        return node.state()
-                .nodeState()
-                .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY
-                        && nodeState.slots().isEmpty()
-                        && !nodeState.clusterOk())
-                .isPresent();
+        return node.is(nodeState ->
+                nodeState.role() == NodeRole.PRIMARY && nodeState.slots().isEmpty() && !nodeState.clusterOk());
     }
 
     private static boolean isKnownAtAddress(ClusterNodeLine line, Endpoint peer) {

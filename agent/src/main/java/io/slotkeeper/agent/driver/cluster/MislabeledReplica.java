@@ -2,12 +2,10 @@ package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -41,10 +39,7 @@ final class MislabeledReplica {
 
     /** Returns whether the node was in this state at the last probe. */
     boolean isMislabeled() {
-        boolean replicates = node.state()
-                .nodeState()
-                .filter(nodeState -> nodeState.role() == NodeRole.REPLICA)
-                .isPresent();
+        boolean replicates = node.isReplica();
         return replicates
                 && node.clusterNodes()
                         .map(ClusterNodesReply::myself)
@@ -68,31 +63,23 @@ final class MislabeledReplica {
 
     /** Returns the slots to try, starting with those of other shards. */
     private int[] slotsToTry(NodeId primary) {
-        SlotSet own = node.clusterNodes()
-                .flatMap(nodes -> nodes.node(primary))
-                .map(ClusterNodeLine::slots)
-                .orElse(SlotSet.empty());
+        SlotSet own = node.clusterNode(primary).map(ClusterNodeLine::slots).orElse(SlotSet.empty());
         return IntStream.concat(SlotSet.all().minus(own).stream(), own.stream())
                 .limit(MAX_ATTEMPTS)
                 .toArray();
     }
 
     private List<RedisRequest> handOver(int slot, NodeId primary) {
-        boolean allowed = node.state()
-                .nodeState()
-                .filter(nodeState -> nodeState.config().allowsMigration())
-                .isPresent();
-        RedisRequest unassign = NodeRequests.of("CLUSTER", "DELSLOTS", Integer.toString(slot));
+        boolean allowed = node.is(nodeState -> nodeState.config().allowsMigration());
+        RedisRequest unassign = RedisRequest.of("CLUSTER", "DELSLOTS", Integer.toString(slot));
         List<RedisRequest> requests = new ArrayList<>(List.of(
-                NodeRequests.of("MULTI"),
-                NodeRequests.configSet(ALLOW_REPLICA_MIGRATION, "yes"),
+                RedisRequest.MULTI,
+                RedisRequest.configSet(ALLOW_REPLICA_MIGRATION, "yes"),
                 unassign,
-                NodeRequests.of("CLUSTER", "ADDSLOTS", Integer.toString(slot))));
+                RedisRequest.of("CLUSTER", "ADDSLOTS", Integer.toString(slot))));
         requests.addAll(SlotRequests.set(SlotStateChange.Kind.NODE, slot, primary));
         requests.addAll(List.of(
-                unassign,
-                NodeRequests.configSet(ALLOW_REPLICA_MIGRATION, allowed ? "yes" : "no"),
-                NodeRequests.of("EXEC")));
+                unassign, RedisRequest.configSet(ALLOW_REPLICA_MIGRATION, allowed ? "yes" : "no"), RedisRequest.EXEC));
         return requests;
     }
 }

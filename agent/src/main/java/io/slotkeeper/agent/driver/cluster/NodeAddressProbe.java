@@ -4,7 +4,6 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.driver.PeerConnections;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.bus.RedisPing;
@@ -21,7 +20,7 @@ import java.util.function.Function;
  * credentials, which all nodes accept. Runs on the agent's event loop.
  */
 final class NodeAddressProbe {
-    private static final List<RedisRequest> MY_ID = List.of(NodeRequests.of("CLUSTER", "MYID"));
+    private static final List<RedisRequest> MY_ID = List.of(RedisRequest.of("CLUSTER", "MYID"));
 
     private final AgentOptions options;
     private final RedisPing ping;

@@ -1,8 +1,6 @@
 package io.slotkeeper.agent.driver.cluster;
 
-import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
@@ -34,7 +32,7 @@ final class RejoinDelayShortener {
 
     private static final long MAX_WAIT_NANOS = 2_500_000_000L;
     private static final long POLL_MILLIS = 20;
-    private static final RedisRequest CLUSTER_INFO = NodeRequests.of("CLUSTER", "INFO");
+    private static final RedisRequest CLUSTER_INFO = RedisRequest.of("CLUSTER", "INFO");
 
     private final Vertx vertx;
     private final NodeWatch node;
@@ -58,8 +56,8 @@ final class RejoinDelayShortener {
         }
         shortened = true;
         List<RedisRequest> all = new ArrayList<>();
-        all.add(NodeRequests.configGet(NodeSettings.NODE_TIMEOUT));
-        all.add(NodeRequests.configSet(NodeSettings.NODE_TIMEOUT, SHORT_TIMEOUT_MILLIS));
+        all.add(RedisRequest.configGet(NodeSettings.NODE_TIMEOUT));
+        all.add(RedisRequest.configSet(NodeSettings.NODE_TIMEOUT, SHORT_TIMEOUT_MILLIS));
         all.addAll(requests);
         return node.run(all).onFailure(lost -> shortened = false).map(replies -> {
             shortened = !replies.get(0).isError();
@@ -81,7 +79,7 @@ final class RejoinDelayShortener {
         settings.nodeTimeout(Optional.of(regularTimeout));
         awaitWritable(System.nanoTime())
                 .transform(
-                        waited -> node.run(List.of(NodeRequests.configSet(NodeSettings.NODE_TIMEOUT, regularTimeout))))
+                        waited -> node.run(List.of(RedisRequest.configSet(NodeSettings.NODE_TIMEOUT, regularTimeout))))
                 .onComplete(restored -> {
                     shortened = false;
                     settings.nodeTimeout(Optional.empty());
@@ -90,8 +88,8 @@ final class RejoinDelayShortener {
 
     private Future<Void> awaitWritable(long since) {
         return node.run(CLUSTER_INFO).compose(info -> {
-            boolean writable = !info.isError()
-                    && InfoReply.parse(info.text()).text("cluster_state").equals("ok");
+            boolean writable =
+                    !info.isError() && info.info().text("cluster_state").equals("ok");
             return writable || System.nanoTime() - since > MAX_WAIT_NANOS
                     ? node.refresh()
                     : vertx.timer(POLL_MILLIS).compose(tick -> awaitWritable(since));

@@ -5,8 +5,8 @@ import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -35,7 +35,7 @@ final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
     @Override
     public Future<Outcome> handle(AgentCommand.Retire command, Validity validity) {
         return node.refresh().compose(read -> {
-            Optional<ReportedNodeState> nodeState = node.state().nodeState();
+            Optional<ReportedNodeState> nodeState = node.view();
             if (nodeState.isEmpty()) {
                 return refused(
                         "the node cannot be used: " + node.state().problem().text());
@@ -62,12 +62,10 @@ final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
     }
 
     private Future<Outcome> reset() {
-        return node.runAndRefresh(List.of(NodeRequests.of("CLUSTER", "RESET", "SOFT")))
-                .compose(replies ->
-                        node.state().nodeState().filter(RetireHandler::isAlone).isPresent()
-                                ? erase(true)
-                                : Future.succeededFuture(
-                                        Outcome.ofReplies(replies).markFresh()));
+        return node.runAndRefresh(List.of(RedisRequest.of("CLUSTER", "RESET", "SOFT")))
+                .compose(replies -> node.is(RetireHandler::isAlone)
+                        ? erase(true)
+                        : Future.succeededFuture(Outcome.ofReplies(replies).markFresh()));
     }
 
     /**
@@ -82,7 +80,7 @@ final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
                 .map(Erasure::outcome)
                 .compose(outcome -> outcome.result() == Result.DONE || !mayWinSlots
                         ? Future.succeededFuture(outcome)
-                        : node.runAndRefresh(List.of(NodeRequests.of("CLUSTER", "RESET", "HARD")))
+                        : node.runAndRefresh(List.of(RedisRequest.of("CLUSTER", "RESET", "HARD")))
                                 .map(outcome));
     }
 

@@ -36,8 +36,7 @@ final class TakeoverCommands {
             requests.add(takeover);
             return requests;
         }
-        Optional<ReportedNodeState> valkey = node.state()
-                .nodeState()
+        Optional<ReportedNodeState> valkey = node.view()
                 .filter(ReportedNodeState::mayBeValkey)
                 .filter(nodeState -> !node.isValkeyWith(Capability.REPLICAS_REFUSE_SLOTS));
         SlotSet temporarySlots = valkey.map(nodeState -> temporarySlots(
@@ -49,11 +48,7 @@ final class TakeoverCommands {
         requests.addAll(SlotRequests.chunked("ADDSLOTS", temporarySlots));
         requests.addAll(SlotRequests.chunked("DELSLOTS", slots.get().slotsToUnassign()));
         requests.addAll(SlotRequests.chunked("ADDSLOTS", slots.get().slotsToAdd()));
-        boolean deletesKeys = valkey.isPresent()
-                || node.state()
-                        .nodeState()
-                        .filter(ReportedNodeState::mayTrimAtTakeover)
-                        .isPresent();
+        boolean deletesKeys = valkey.isPresent() || node.is(ReportedNodeState::mayTrimAtTakeover);
         requests.add(deletesKeys ? requests.size() : 0, takeover);
         requests.addAll(SlotRequests.chunked("DELSLOTS", temporarySlots));
         return requests;
@@ -61,8 +56,7 @@ final class TakeoverCommands {
 
     /** Returns why the takeover must not run on this server; empty if it may. */
     static Optional<String> obstacle(Takeover slots, WatchedNode node) {
-        return node.state()
-                .nodeState()
+        return node.view()
                 .filter(nodeState -> node.isValkeyWith(Capability.REPLICAS_REFUSE_SLOTS))
                 .map(nodeState -> slots.slotsAtRisk(nodeState.anomalies().open()))
                 .filter(atRisk -> !atRisk.isEmpty())
@@ -93,7 +87,7 @@ final class TakeoverCommands {
                 return reply.error();
             }
         }
-        NodeReply exec = replies.get(replies.size() - 1);
+        NodeReply exec = replies.getLast();
         return IntStream.range(0, exec.size())
                 .mapToObj(i -> exec.element(i).error())
                 .filter(text -> !text.isEmpty())

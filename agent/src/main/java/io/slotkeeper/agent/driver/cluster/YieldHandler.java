@@ -5,8 +5,8 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -50,11 +50,11 @@ final class YieldHandler implements CommandHandler<AgentCommand.Yield> {
      * copy of the data by now.
      */
     private Future<Outcome> runIfStillSafe(Validity validity, Supplier<Future<Outcome>> step) {
-        return node.runAndRefresh(List.of(NodeRequests.INFO_REPLICATION)).compose(replies -> {
+        return node.runAndRefresh(List.of(RedisRequest.INFO_REPLICATION)).compose(replies -> {
             if (replies.get(0).isError()) {
                 return Future.succeededFuture(Outcome.ofReplies(replies).markFresh());
             }
-            return isPrimaryWithReplicas(InfoReply.parse(replies.get(0).text()))
+            return isPrimaryWithReplicas(replies.get(0).info())
                     ? refused()
                     : validity.requireValid().compose(permitted -> step.get(), Outcome::fromFailure);
         });
@@ -76,7 +76,7 @@ final class YieldHandler implements CommandHandler<AgentCommand.Yield> {
     /** Runs a step if the node is a primary that needs it. A replica has already yielded. */
     private Future<Outcome> step(
             Predicate<ReportedNodeState> needed, Function<ReportedNodeState, Future<Outcome>> work) {
-        Optional<ReportedNodeState> nodeState = node.state().nodeState();
+        Optional<ReportedNodeState> nodeState = node.view();
         if (nodeState.isEmpty()) {
             return Future.succeededFuture(Outcome.failed(
                     "the node cannot be used: " + node.state().problem().text()));
@@ -93,7 +93,7 @@ final class YieldHandler implements CommandHandler<AgentCommand.Yield> {
     }
 
     private Future<Outcome> flushKeys() {
-        return unfenced.run(List.of(NodeRequests.of("FLUSHALL")))
+        return unfenced.run(List.of(RedisRequest.of("FLUSHALL")))
                 .map(replies ->
                         verifyCleared(nodeState -> nodeState.keys() == 0, "holds keys", Outcome.ofReplies(replies)));
     }
@@ -103,10 +103,7 @@ final class YieldHandler implements CommandHandler<AgentCommand.Yield> {
      * case an error reply is harmless.
      */
     private Outcome verifyCleared(Predicate<ReportedNodeState> cleared, String remainder, Outcome replyOutcome) {
-        boolean reached = node.state()
-                .nodeState()
-                .filter(nodeState -> nodeState.role() == NodeRole.REPLICA || cleared.test(nodeState))
-                .isPresent();
+        boolean reached = node.is(nodeState -> nodeState.role() == NodeRole.REPLICA || cleared.test(nodeState));
         if (reached) {
             return Outcome.DONE.markFresh();
         }

@@ -5,7 +5,6 @@ import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
@@ -43,7 +42,7 @@ final class DetachHandler implements CommandHandler<AgentCommand.Retire> {
     }
 
     private Optional<String> obstacle() {
-        Optional<ReportedNodeState> nodeState = node.state().nodeState().filter(known -> node.isViewFresh());
+        Optional<ReportedNodeState> nodeState = node.view().filter(known -> node.isViewFresh());
         if (nodeState.isEmpty()) {
             return Optional.of("the node is not serving commands: it is busy, loading or unusable");
         }
@@ -61,7 +60,7 @@ final class DetachHandler implements CommandHandler<AgentCommand.Retire> {
     /** Uses one pipeline, so that no client writes between the steps. */
     private Future<Outcome> detach() {
         List<RedisRequest> requests = new ArrayList<>(
-                List.of(StandalonePromotion.STOP_REPLICATING, NodeRequests.configSet(NodeSettings.MIN_REPLICAS, "0")));
+                List.of(StandalonePromotion.STOP_REPLICATING, RedisRequest.configSet(NodeSettings.MIN_REPLICAS, "0")));
         int first = requests.size();
         requests.addAll(Erasure.COMMANDS);
         requests.addAll(fence.get());

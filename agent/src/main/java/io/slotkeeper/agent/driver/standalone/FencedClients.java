@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.driver.standalone;
 
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.OrdinaryClients;
 import io.slotkeeper.agent.node.RedisRequest;
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class FencedClients {
     private static final Logger LOG = LoggerFactory.getLogger(FencedClients.class);
     private static final long CHECK_INTERVAL_NANOS = 50_000_000;
-    private static final RedisRequest ERRORS = NodeRequests.of("INFO", "errorstats");
+    private static final RedisRequest ERRORS = RedisRequest.of("INFO", "errorstats");
     /** A parked server is a replica, and rejects writes as one. */
     private static final Pattern REJECTIONS = Pattern.compile("errorstat_(?:NOREPLICAS|READONLY):count=([0-9]{1,18})");
 
@@ -59,10 +58,7 @@ final class FencedClients {
     private boolean isFencedPrimary() {
         return settings.isManaged()
                 && node.isViewFresh()
-                && node.state()
-                        .nodeState()
-                        .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY && nodeState.fenced())
-                        .isPresent();
+                && node.is(nodeState -> nodeState.role() == NodeRole.PRIMARY && nodeState.fenced());
     }
 
     private Future<Void> onErrors(NodeReply errors) {

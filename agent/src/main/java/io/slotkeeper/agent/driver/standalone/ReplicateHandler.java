@@ -6,7 +6,6 @@ import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.bus.HostNames;
@@ -32,8 +31,8 @@ import org.slf4j.LoggerFactory;
  */
 final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
     static final List<RedisRequest> DISCONNECT_CLIENTS = List.of(
-            NodeRequests.of("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes"),
-            NodeRequests.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"));
+            RedisRequest.of("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes"),
+            RedisRequest.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"));
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicateHandler.class);
 
@@ -73,7 +72,7 @@ final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
     private Future<Outcome> replicate(Endpoint primary, String ip, Validity validity) {
         addresses.onFollow(new Address(ip, primary.port()), new Address(primary.host(), primary.port()));
         List<RedisRequest> requests = new ArrayList<>();
-        requests.add(NodeRequests.of("REPLICAOF", ip, Integer.toString(primary.port())));
+        requests.add(RedisRequest.of("REPLICAOF", ip, Integer.toString(primary.port())));
         if (node.freshView().orElseThrow().role() == NodeRole.PRIMARY) {
             requests.addAll(DISCONNECT_CLIENTS);
         }

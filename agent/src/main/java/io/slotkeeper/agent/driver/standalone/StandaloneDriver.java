@@ -9,7 +9,6 @@ import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.driver.ShardAddresses;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
@@ -144,7 +143,7 @@ public final class StandaloneDriver implements NodeDriver {
             settings.remember(StandaloneProbe.READ_ONLY, "no");
         }
         List<RedisRequest> requests = new ArrayList<>(settings.fence());
-        requests.add(NodeRequests.configSet(StandaloneProbe.READ_ONLY, "yes"));
+        requests.add(RedisRequest.configSet(StandaloneProbe.READ_ONLY, "yes"));
         return requests;
     }
 

@@ -4,7 +4,6 @@ import io.slotkeeper.agent.driver.ShardAddresses;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.core.map.Address;
@@ -39,7 +38,7 @@ final class StandaloneProbe implements TopologyProbe {
 
     @Override
     public List<RedisRequest> lightRequests() {
-        return List.of(NodeRequests.of("INFO", "persistence"));
+        return List.of(RedisRequest.of("INFO", "persistence"));
     }
 
     @Override
@@ -49,7 +48,7 @@ final class StandaloneProbe implements TopologyProbe {
 
     @Override
     public RedisRequest settingsRequest() {
-        return NodeRequests.configGet("cluster-enabled");
+        return RedisRequest.configGet("cluster-enabled");
     }
 
     @Override
@@ -72,7 +71,7 @@ final class StandaloneProbe implements TopologyProbe {
     /** No command is rejected by every loading server and accepted by every stale replica, so this reads a field. */
     @Override
     public boolean isLoading(List<NodeReply> replies) {
-        return InfoReply.parse(replies.get(0).text()).number("loading", 0) != 0;
+        return replies.get(0).info().number("loading", 0) != 0;
     }
 
     @Override

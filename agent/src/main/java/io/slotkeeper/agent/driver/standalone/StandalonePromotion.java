@@ -4,7 +4,6 @@ import io.slotkeeper.agent.driver.PendingTakeovers;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.InfoReply;
-import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.agent.CommandChecks;
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
  * Sends {@code REPLICAOF NO ONE} and the probe that verifies it as one pipeline.
  */
 final class StandalonePromotion implements Promotion {
-    static final RedisRequest STOP_REPLICATING = NodeRequests.of("REPLICAOF", "NO", "ONE");
+    static final RedisRequest STOP_REPLICATING = RedisRequest.of("REPLICAOF", "NO", "ONE");
 
     private final WatchedNode node;
     private final Supplier<InfoReply> replication;
@@ -48,15 +47,12 @@ final class StandalonePromotion implements Promotion {
         if (node.freshView().filter(state -> state.role() == NodeRole.PRIMARY).isPresent()) {
             return node.refresh().map(read -> verify("").markFresh());
         }
-        boolean marks = node.state()
-                .nodeState()
-                .filter(nodeState -> nodeState.role() == NodeRole.REPLICA && nodeState.fullSyncBlocked())
-                .isPresent();
+        boolean marks = node.is(nodeState -> nodeState.role() == NodeRole.REPLICA && nodeState.fullSyncBlocked());
         List<RedisRequest> requests =
-                marks ? List.of(NodeRequests.MARK_AS_ELECTED, STOP_REPLICATING) : List.of(STOP_REPLICATING);
+                marks ? List.of(RedisRequest.MARK_AS_ELECTED, STOP_REPLICATING) : List.of(STOP_REPLICATING);
         return takeovers
                 .track(node.runAndRefresh(requests), node)
-                .map(replies -> verify(replies.get(replies.size() - 1).error()).markFresh());
+                .map(replies -> verify(replies.getLast().error()).markFresh());
     }
 
     private Outcome verify(String error) {

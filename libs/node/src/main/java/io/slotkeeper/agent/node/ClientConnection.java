@@ -5,13 +5,19 @@ import io.slotkeeper.bus.connection.TimeLimit;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClientOptions;
+import io.vertx.redis.client.Command;
 import io.vertx.redis.client.ProtocolVersion;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.RedisOptions;
+import io.vertx.redis.client.Response;
+import io.vertx.redis.client.ResponseType;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -42,7 +48,8 @@ public final class ClientConnection implements NodeCommands {
                 .setMaxWaitingHandlers(MAX_PENDING_COMMANDS)
                 .setMaxPoolSize(1)
                 .setPoolCleanerInterval(-1);
-        ClientMessages.load();
+        // Load the client's table of several hundred commands now, so that loading it does not delay heartbeats later.
+        Objects.requireNonNull(Command.HELLO);
     }
 
     @Override
@@ -109,7 +116,7 @@ public final class ClientConnection implements NodeCommands {
             Future<RedisConnection> opened = endpoint().compose(this::connect).compose(connection -> {
                 connection.endHandler(end -> abandon()).exceptionHandler(failure -> abandon());
                 return logIn(connection)
-                        .compose(loggedIn -> ClientMessages.exchange(connection, NodeRequests.SET_NAME))
+                        .compose(loggedIn -> exchange(connection, RedisRequest.SET_NAME))
                         .map(connection);
             });
             ready = TimeLimit.within(vertx, options.timing().answerTimeout().toMillis(), opened)
@@ -125,9 +132,9 @@ public final class ClientConnection implements NodeCommands {
         }
 
         private Future<?> logIn(RedisConnection connection) {
-            return NodeRequests.login(options.credentials())
-                    .map(login -> ClientMessages.exchange(connection, login)
-                            .onSuccess(reply -> loginRefused = reply.isError("WRONGPASS")))
+            return RedisRequest.login(options.credentials())
+                    .map(login ->
+                            exchange(connection, login).onSuccess(reply -> loginRefused = reply.isError("WRONGPASS")))
                     .orElse(Future.succeededFuture());
         }
 
@@ -138,7 +145,7 @@ public final class ClientConnection implements NodeCommands {
                 logIn(connection);
             }
             List<Future<NodeReply>> replies = requests.stream()
-                    .map(request -> ClientMessages.exchange(connection, request))
+                    .map(request -> exchange(connection, request))
                     .toList();
             return TimeLimit.within(vertx, NodeWatch.LARGEST_VALUE_MILLIS, Future.all(replies))
                     .map(all -> all.<NodeReply>list())
@@ -161,5 +168,49 @@ public final class ClientConnection implements NodeCommands {
             client.ifPresent(Redis::close);
             client = Optional.empty();
         }
+    }
+
+    /** Sends one command. A server error is returned as a reply; the future fails only if the connection fails. */
+    private static Future<NodeReply> exchange(RedisConnection connection, RedisRequest request) {
+        // Avoid the client's predefined commands: they check the arity, and the error message for a mismatch contains
+        // the arguments.
+        var converted = io.vertx.redis.client.Request.cmd(Command.create(request.toString()));
+        request.arguments().forEach(converted::arg);
+        return connection
+                .send(converted)
+                .map(ClientConnection::reply)
+                .recover(failure -> failure instanceof Response error && isFromServer(error)
+                        ? Future.succeededFuture(reply(error))
+                        : Future.failedFuture(failure));
+    }
+
+    /**
+     * Returns whether the server sent the error. The client uses the same type for a closed connection and a malformed
+     * reply.
+     */
+    private static boolean isFromServer(Response error) {
+        String text = error.toString();
+        return !text.equals("CONNECTION_CLOSED") && !text.startsWith("ILLEGAL_STATE");
+    }
+
+    private static NodeReply reply(Response response) {
+        if (response == null) {
+            return NodeReply.NIL;
+        }
+        if (response.type() == ResponseType.MULTI) {
+            List<NodeReply> elements = new ArrayList<>();
+            for (int i = 0; i < response.size(); i++) {
+                elements.add(reply(response.get(i)));
+            }
+            return NodeReply.of(elements);
+        }
+        if (response.type() == ResponseType.BULK) {
+            return NodeReply.of(response.toBytes());
+        }
+        // The client decodes a line as ISO 8859-1.
+        byte[] line = response.toString().getBytes(StandardCharsets.ISO_8859_1);
+        return response.type() == ResponseType.ERROR
+                ? NodeReply.error(new String(line, StandardCharsets.UTF_8))
+                : NodeReply.of(line);
     }
 }

@@ -171,10 +171,13 @@ public final class InfoReply {
                 .min();
     }
 
+    /** Returns the entries of a primary's replicas. */
+    private Stream<String> replicas() {
+        return IntStream.iterate(0, i -> has("slave" + i), i -> i + 1).mapToObj(i -> text("slave" + i));
+    }
+
     private Stream<String> online() {
-        return IntStream.iterate(0, i -> has("slave" + i), i -> i + 1)
-                .mapToObj(i -> text("slave" + i))
-                .filter(replica -> !isMigrationReader(replica) && replica.contains("state=online"));
+        return replicas().filter(replica -> !isMigrationReader(replica) && replica.contains("state=online"));
     }
 
     /**
@@ -194,18 +197,12 @@ public final class InfoReply {
      * primary loses.
      */
     public boolean hasReplicas() {
-        for (int i = 0; has("slave" + i); i++) {
-            if (!isMigrationReader(text("slave" + i))) {
-                return true;
-            }
-        }
-        return false;
+        return !replicas().allMatch(InfoReply::isMigrationReader);
     }
 
     /** Returns the number of connected replicas. Valkey lists a replica twice during a dual-channel full sync. */
     public int connectedReplicas() {
-        return (int) IntStream.iterate(0, i -> has("slave" + i), i -> i + 1)
-                .mapToObj(i -> text("slave" + i))
+        return (int) replicas()
                 .filter(replica -> !isMigrationReader(replica) && !replica.contains("type=rdb-channel"))
                 .count();
     }
@@ -215,8 +212,7 @@ public final class InfoReply {
      * imports and slot migrations cannot: they announce no port, and never acknowledge an offset above 0.
      */
     public int acknowledgingReplicas() {
-        return (int) IntStream.iterate(0, i -> has("slave" + i), i -> i + 1)
-                .mapToObj(i -> text("slave" + i))
+        return (int) replicas()
                 .filter(replica -> !replica.contains("type=rdb-channel"))
                 .filter(replica -> !isMigrationReader(replica) || !replica.contains("offset=0,"))
                 .count();
@@ -238,8 +234,12 @@ public final class InfoReply {
     }
 
     private static boolean isResponsive(String replica) {
+        return lagsAtMost(replica, RESPONSIVE_LAG_SECONDS);
+    }
+
+    private static boolean lagsAtMost(String replica, long seconds) {
         Matcher lag = LAG.matcher(replica);
-        return lag.find() && Long.parseLong(lag.group(1)) <= RESPONSIVE_LAG_SECONDS;
+        return lag.find() && Long.parseLong(lag.group(1)) <= seconds;
     }
 
     /** Returns whether a replica, or a tool that acts as one, is waiting for an RDB. */
@@ -249,26 +249,14 @@ public final class InfoReply {
 
     /** Returns whether a backup or an import is waiting for an RDB. Unlike a server, it announces no port. */
     boolean hasWaitingTool() {
-        for (int i = 0; has("slave" + i); i++) {
-            String replica = text("slave" + i);
-            if (replica.contains("state=wait_bgsave") && isMigrationReader(replica)) {
-                return true;
-            }
-        }
-        return false;
+        return replicas().anyMatch(replica -> replica.contains("state=wait_bgsave") && isMigrationReader(replica));
     }
 
     private int countWithinMaxLag(boolean migrationReaders) {
-        int count = 0;
-        for (int i = 0; has("slave" + i); i++) {
-            String replica = text("slave" + i);
-            Matcher lag = LAG.matcher(replica);
-            boolean withinMaxLag = lag.find() && Long.parseLong(lag.group(1)) <= MAX_LAG_SECONDS;
-            count += withinMaxLag && replica.contains("state=online") && isMigrationReader(replica) == migrationReaders
-                    ? 1
-                    : 0;
-        }
-        return count;
+        return (int) replicas()
+                .filter(replica -> replica.contains("state=online") && isMigrationReader(replica) == migrationReaders)
+                .filter(replica -> lagsAtMost(replica, MAX_LAG_SECONDS))
+                .count();
     }
 
     /**

@@ -20,7 +20,7 @@ public final class InitialSyncAck {
     private static final Logger LOG = LoggerFactory.getLogger(InitialSyncAck.class);
 
     /** The server replies to its primary rather than to the caller, so no other command may share the connection. */
-    private static final RedisRequest GETACK = NodeRequests.of("REPLCONF", "GETACK", "*");
+    private static final RedisRequest GETACK = RedisRequest.of("REPLCONF", "GETACK", "*");
 
     /** Limits the attempts, because an idle primary may have nothing to send. */
     private static final int MAX_PROBES = 100;

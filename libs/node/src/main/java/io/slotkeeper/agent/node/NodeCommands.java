@@ -17,4 +17,28 @@ public interface NodeCommands {
     default Future<NodeReply> run(RedisRequest request) {
         return run(List.of(request)).map(replies -> replies.get(0));
     }
+
+    /** Runs {@code INFO} for one section. The result has no fields if the node rejects it. */
+    default Future<InfoReply> info(String section) {
+        return run(RedisRequest.of("INFO", section)).map(NodeReply::info);
+    }
+
+    /**
+     * Returns a view that treats {@code BUSY} and {@code LOADING} replies as a lost connection. Intended for multi-step work in which
+     * each step depends on earlier replies.
+     *
+     * <p>A node that runs a long script or loads its data rejects every command, and can resume serving at any moment. Such
+     * an error must not be mistaken for "unknown command" or "no keys".
+     */
+    default NodeCommands serving() {
+        return requests -> run(requests).compose(replies -> {
+            for (NodeReply reply : replies) {
+                if (reply.isBusy()) {
+                    return Future.failedFuture(
+                            new NodeLostException(true, "the node is not serving commands: " + reply.error()));
+                }
+            }
+            return Future.succeededFuture(replies);
+        });
+    }
 }

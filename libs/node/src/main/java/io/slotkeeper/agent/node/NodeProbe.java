@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.agent.node.ProbeRequests.Depth;
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.Capability;
@@ -8,6 +9,7 @@ import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReplicaRequirement;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
@@ -23,25 +25,13 @@ import java.util.Optional;
  * requests of the lower depths. Does no I/O; runs on the agent's event loop.
  */
 public final class NodeProbe {
-    /** The amount of state that a probe reads. */
-    public enum Depth {
-        /** Reads the role, offset, key count and expired timers, and sends the driver's light requests. Used for every heartbeat. */
-        LIGHT,
-        /**
-         * Also reads the topology and the settings. Used when they may have changed, after commands, and once per
-         * second.
-         */
-        FULL,
-        /** Also reads the process details. Used on a new connection. */
-        CONNECT
-    }
+    private static final long RECENT_SECONDS = 60;
 
     private final NodeSettings settings;
     private final TopologyProbe topology;
     private final ProbeRequests requests;
     private InfoReply replication = InfoReply.parse("");
     private final ApplyErrors applyErrors = new ApplyErrors();
-    private final ProcessStart start = new ProcessStart();
     private final Parking parking = new Parking();
     private Optional<ServerProcess> process = Optional.empty();
     private Optional<NodeProblem> unusable = Optional.empty();
@@ -77,6 +67,14 @@ public final class NodeProbe {
     private boolean identified;
 
     private int priority = NodeCondition.DEFAULT_PRIORITY;
+
+    private InfoReply server = InfoReply.parse("");
+
+    /** Whether the previous connection led to another process. */
+    private boolean restarted;
+
+    private boolean configUnchanged;
+    private boolean hasReplicated;
 
     NodeProbe(NodeSettings settings, TopologyProbe topology) {
         this.settings = settings;
@@ -114,24 +112,13 @@ public final class NodeProbe {
         }
     }
 
+    TopologyProbe topology() {
+        return topology;
+    }
+
     /** Returns the node's reported state; empty before the first complete probe. */
     Optional<ReportedNodeState> nodeState() {
         return topology.position().map(this::nodeState);
-    }
-
-    /** Returns the node's view of the cluster. */
-    public Optional<ClusterNodesReply> nodes() {
-        return topology.clusterNodes();
-    }
-
-    /** Returns whether the node is importing keys from another node. Restoring a single key may take a long time. */
-    boolean isImporting() {
-        return topology.isImporting();
-    }
-
-    /** Returns whether the topology may have changed since it was last read. */
-    boolean isStale() {
-        return topology.isStale();
     }
 
     /**
@@ -195,7 +182,7 @@ public final class NodeProbe {
      * serve a full sync.
      */
     private boolean mayOverwriteReplicas() {
-        return (parked || start.mayHaveStartupRole())
+        return (parked || mayHaveStartupRole())
                 && replication.isPrimary()
                 && (!syncHeld || ignoresSyncDelay)
                 && topology.ownsKeys();
@@ -207,7 +194,7 @@ public final class NodeProbe {
      */
     private boolean hasInheritedGuard() {
         SyncGuard guard = SyncGuard.of(config.syncDelaySeconds());
-        return start.hasBootSettings()
+        return hasBootSettings()
                 && (guard == SyncGuard.ELECTED || guard == SyncGuard.FENCED || guard == SyncGuard.BARRED);
     }
 
@@ -253,17 +240,17 @@ public final class NodeProbe {
      * and 9.1.
      */
     boolean isValkeyWith(Capability capability) {
-        return start.server().isValkey() && start.server().supports(capability);
+        return server.isValkey() && server.supports(capability);
     }
 
     /** Returns the process details that the node reported on this connection. */
     Optional<NodeProcess.ProcessInfo> processInfo() {
-        return identified && start.server().has("run_id")
+        return identified && server.has("run_id")
                 ? Optional.of(new NodeProcess.ProcessInfo(
-                        start.server().text("run_id"),
-                        start.server().number("process_id", 0),
-                        (int) start.server().number("tcp_port", 0),
-                        start.server().number("uptime_in_seconds", 0)))
+                        server.text("run_id"),
+                        server.number("process_id", 0),
+                        (int) server.number("tcp_port", 0),
+                        server.number("uptime_in_seconds", 0)))
                 : Optional.empty();
     }
 
@@ -296,10 +283,10 @@ public final class NodeProbe {
         }
         List<NodeReply> details = requests.processDetails(replies);
         if (!details.isEmpty()) {
-            start.onInitialProbe(
-                    InfoReply.parse(details.get(0).text()),
-                    InfoReply.parse(details.get(1).text()),
-                    InfoReply.parse(requests.stats(replies).text()));
+            onInitialProbe(
+                    details.get(0).info(),
+                    details.get(1).info(),
+                    requests.stats(replies).info());
             identified = true;
             unusable = serverProblem().or(() -> configProblem(requests.settings(replies)));
         }
@@ -309,8 +296,8 @@ public final class NodeProbe {
         if (unusable.isPresent()) {
             return ProbeOutcome.unusable(unusable.get(), false);
         }
-        readReplication(InfoReply.parse(replies.get(0).text()));
-        boolean newProcess = !start.server().text("run_id").equals(knownRunId);
+        readReplication(replies.get(0).info());
+        boolean newProcess = !server.text("run_id").equals(knownRunId);
         if (!details.isEmpty()) {
             recordStartupRole();
         }
@@ -324,13 +311,13 @@ public final class NodeProbe {
         Map<String, String> reportedSettings = new HashMap<>();
         if (!details.isEmpty() || isFull(replies)) {
             requests.settings(replies).forEach(reply -> reportedSettings.putAll(reply.fields()));
-            topology.readFull(requests.fullTopology(replies), start.server(), reportedSettings);
+            topology.readFull(requests.fullTopology(replies), server, reportedSettings);
             readConfig(reportedSettings, newProcess);
-            applyErrors.onStats(InfoReply.parse(requests.stats(replies).text()), newProcess);
+            applyErrors.onStats(requests.stats(replies).info(), newProcess);
         }
         if (!details.isEmpty()) {
             mayNeedSyncBlock = mayOverwriteReplicas() || hasInheritedGuard();
-            needsFence = !fenced && (parked || (topology.isStandalone() && settings.isManaged() && start.isRestart()));
+            needsFence = !fenced && (parked || (topology.isStandalone() && settings.isManaged() && restarted));
             recordProcess(details.get(2), details.get(3), reportedSettings);
         }
         Optional<NodeProblem> problem =
@@ -340,7 +327,7 @@ public final class NodeProbe {
 
     private void readReplication(InfoReply reported) {
         parked = topology.isStandalone() && reported.isParked();
-        replication = parked ? parking.asPrimary(reported, start.server().text("run_id")) : reported;
+        replication = parked ? parking.asPrimary(reported, server.text("run_id")) : reported;
     }
 
     private void recordProcess(NodeReply logFile, NodeReply directory, Map<String, String> reportedSettings) {
@@ -351,17 +338,17 @@ public final class NodeProbe {
         needsParking = topology.isStandalone()
                 && replication.isPrimary()
                 && !parked
-                && (needsFence || (guarded && start.hasBootSettings()));
+                && (needsFence || (guarded && hasBootSettings()));
         Map<String, String> bootSettings = Map.of(
                 FenceValue.SETTING, reportedSettings.getOrDefault(FenceValue.SETTING, ""),
                 SyncGuard.SETTING, reportedSettings.getOrDefault(SyncGuard.SETTING, ""));
         BootGuard guard = guarded ? BootGuard.PRESENT : BootGuard.MISSING;
         process = Optional.of(ServerProcess.of(
-                start.server(),
+                server,
                 directory.fields().getOrDefault("dir", ""),
                 logFile.fields().getOrDefault("logfile", ""),
-                start.hasBootSettings() ? guard : BootGuard.UNKNOWN,
-                start.hasBootSettings() ? bootSettings : Map.of()));
+                hasBootSettings() ? guard : BootGuard.UNKNOWN,
+                hasBootSettings() ? bootSettings : Map.of()));
     }
 
     /**
@@ -369,9 +356,9 @@ public final class NodeProbe {
      * none of that history.
      */
     private void recordStartupRole() {
-        if (!start.server().text("run_id").equals(knownRunId)) {
-            knownRunId = start.server().text("run_id");
-            holdsStartupData = (parked || start.mayHaveStartupRole()) && replication.isPrimary();
+        if (!server.text("run_id").equals(knownRunId)) {
+            knownRunId = server.text("run_id");
+            holdsStartupData = (parked || mayHaveStartupRole()) && replication.isPrimary();
         }
     }
 
@@ -403,10 +390,10 @@ public final class NodeProbe {
     }
 
     private Optional<NodeProblem> serverProblem() {
-        if (!start.server().has("redis_version") || !start.server().has("run_id")) {
+        if (!server.has("redis_version") || !server.has("run_id")) {
             return Optional.of(NodeProblem.NOT_REDIS);
         }
-        return start.server().supports(Capability.FENCES_SCRIPTS)
+        return server.supports(Capability.FENCES_SCRIPTS)
                 ? Optional.empty()
                 : Optional.of(NodeProblem.UNSUPPORTED_VERSION);
     }
@@ -419,7 +406,7 @@ public final class NodeProbe {
         if (settingReplies.stream().anyMatch(NodeReply::isError)) {
             return Optional.of(NodeProblem.NO_PERMISSION);
         }
-        return topology.problemOfSettings(settingReplies.get(settingReplies.size() - 1));
+        return topology.problemOfSettings(settingReplies.getLast());
     }
 
     private ResumePoint resumed() {
@@ -433,8 +420,8 @@ public final class NodeProbe {
     private long offset() {
         boolean offsetWasReset = keys > 0
                 && replication.ownOffset() > replication.offset()
-                && start.server().has("redis_version")
-                && !start.server().supports(Capability.KEEPS_REPLICA_OFFSET);
+                && server.has("redis_version")
+                && !server.supports(Capability.KEEPS_REPLICA_OFFSET);
         return offsetWasReset ? replication.ownOffset() : replication.offset();
     }
 
@@ -442,8 +429,8 @@ public final class NodeProbe {
         boolean primary = replication.isPrimary();
         return new ReportedNodeState(
                 self.id(),
-                start.server().text("run_id"),
-                start.server().text("redis_version"),
+                server.text("run_id"),
+                server.text("redis_version"),
                 primary ? NodeRole.PRIMARY : NodeRole.REPLICA,
                 primary ? Optional.empty() : self.followed(),
                 replication.text("master_replid"),
@@ -459,9 +446,87 @@ public final class NodeProbe {
                 topology.isServing(),
                 fenced || needsFence || parked,
                 syncHeld || syncBlockPending,
-                settings.isConfigured(start.server().text("run_id")) && hasRequiredSettings,
+                settings.isConfigured(server.text("run_id")) && hasRequiredSettings,
                 syncBlockPending ? config.withSyncGuard(SyncGuard.UNVERIFIED) : config,
                 new ReplicaRequirement(settings.requiredReplicas(), replication.goodReplicas()),
                 resumed());
+    }
+
+    /** Processes {@code INFO server}, {@code INFO commandstats} and {@code INFO stats} from a new connection. */
+    private void onInitialProbe(InfoReply current, InfoReply commandStats, InfoReply stats) {
+        String before = server.text("run_id");
+        restarted = !before.isEmpty() && !before.equals(current.text("run_id"));
+        server = current;
+        hasReplicated = stats.number("total_net_repl_input_bytes", 0) > 0; // Redis 6.2 lacks the field.
+        // Redis 6.2 does not count subcommands, and its CONFIG counter includes the agent's own CONFIG GET calls.
+        configUnchanged = commandStats.has("cmdstat_config|get")
+                && !commandStats.has("cmdstat_config|set")
+                && !commandStats.has("cmdstat_config|resetstat");
+    }
+
+    /** Returns whether the process may have just started in its current role. One that has replicated and is a primary was promoted. */
+    private boolean mayHaveStartupRole() {
+        return restarted || (server.number("uptime_in_seconds", Long.MAX_VALUE) < RECENT_SECONDS && !hasReplicated);
+    }
+
+    /** Returns whether the settings read on connecting are certain to be those that the process started with. */
+    private boolean hasBootSettings() {
+        return restarted || configUnchanged;
+    }
+
+    /**
+     * The result of an answered probe.
+     *
+     * @param process {@link ProcessState#UP} or {@link ProcessState#LOADING}
+     * @param problem the reason why the node cannot be used
+     * @param complete whether the probe read everything, so that {@link NodeProbe} has a new view
+     */
+    record ProbeOutcome(ProcessState process, NodeProblem problem, boolean complete) {
+        static final ProbeOutcome UP = new ProbeOutcome(ProcessState.UP, NodeProblem.NONE, true);
+        /** A script or a long command blocks the node. The previously reported state stays in effect. */
+        static final ProbeOutcome BUSY = new ProbeOutcome(ProcessState.UP, NodeProblem.NONE, false);
+
+        static final ProbeOutcome LOADING = new ProbeOutcome(ProcessState.LOADING, NodeProblem.NONE, false);
+
+        static ProbeOutcome unusable(NodeProblem problem, boolean complete) {
+            return new ProbeOutcome(ProcessState.UP, problem, complete);
+        }
+    }
+
+    /**
+     * Counts the commands of its primary that a replica has failed to apply, for example because it has fewer databases or
+     * lacks a module. Such a replica keeps its link, advances its offset and answers {@code WAIT}. Does no I/O.
+     *
+     * <p>The server's counter covers the whole life of the process. Errors from before the replica's current data do not count.
+     */
+    private static final class ApplyErrors {
+        private static final long MAX_COUNT = 999_999_999;
+
+        private long total;
+        private long earlier;
+        private boolean dataReplaced;
+
+        /** Records that the errors so far no longer matter: the node is not a replica, or has yet to complete a sync. */
+        void onDataReplaced() {
+            dataReplaced = true;
+        }
+
+        /** Processes a reply to {@code INFO stats}. The counter restarts with the process, and with {@code CONFIG RESETSTAT}. */
+        void onStats(InfoReply stats, boolean newProcess) {
+            long current = stats.number("unexpected_error_replies", 0);
+            if (newProcess) {
+                earlier = dataReplaced ? current : 0;
+            } else if (current < total) {
+                earlier = 0;
+            } else if (dataReplaced) {
+                earlier = total;
+            }
+            total = current;
+            dataReplaced = false;
+        }
+
+        int count() {
+            return (int) Math.min(total - earlier, MAX_COUNT);
+        }
     }
 }

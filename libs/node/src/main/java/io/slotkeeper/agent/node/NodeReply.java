@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * One reply from the node: a string, a number, an array, nil or an error. Callers must not modify the returned arrays
@@ -58,6 +59,11 @@ public final class NodeReply {
         return error.equals(code) || error.startsWith(code + " ");
     }
 
+    /** Returns whether the node runs a long script or loads its data. Such an error is transient, and unrelated to the command. */
+    public boolean isBusy() {
+        return isError("BUSY") || isError("LOADING");
+    }
+
     /** Returns whether the reply is nil or an error. */
     public boolean isAbsent() {
         return this == NIL || isError();
@@ -100,5 +106,20 @@ public final class NodeReply {
             fields.put(element(i).text(), element(i + 1).text());
         }
         return fields;
+    }
+
+    /** Returns the fields of a reply to {@code INFO}; none for an error. */
+    public InfoReply info() {
+        return InfoReply.parse(text());
+    }
+
+    /** Returns the value from a reply to {@code CONFIG GET} for one setting; empty if the node has rejected it or lacks the setting. */
+    public String setting() {
+        return size() == 2 ? element(1).text() : "";
+    }
+
+    /** Returns the first error among the replies. */
+    public static Optional<String> firstError(List<NodeReply> replies) {
+        return replies.stream().filter(NodeReply::isError).findFirst().map(NodeReply::error);
     }
 }

@@ -94,7 +94,7 @@ public final class NodeSettings {
 
     /** Returns the requests that make the node reject writes. */
     public List<RedisRequest> fence() {
-        return List.of(NodeRequests.configSet(MAX_LAG, maxLag), NodeRequests.configSet(MIN_REPLICAS, fencedValue()));
+        return List.of(RedisRequest.configSet(MAX_LAG, maxLag), RedisRequest.configSet(MIN_REPLICAS, fencedValue()));
     }
 
     /** Saves a setting's original value before its first change. */

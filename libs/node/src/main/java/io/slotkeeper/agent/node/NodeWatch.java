@@ -1,7 +1,11 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.agent.node.NodeProbe.ProbeOutcome;
+import io.slotkeeper.agent.node.ProbeRequests.Depth;
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.agent.process.ProcessLiveness;
+import io.slotkeeper.agent.process.ServerLog;
+import io.slotkeeper.bus.connection.Pace;
 import io.slotkeeper.core.agent.ConnectFailure;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.agent.ProcessTracker;
@@ -29,6 +33,8 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
     /** The time to serialize or restore the largest value that Redis accepts, on a busy machine. */
     public static final long LARGEST_VALUE_MILLIS = 60_000;
 
+    private static final long FULL_PROBE_INTERVAL_NANOS = 1_000_000_000;
+
     /** Receives the watch's events on the agent's event loop. */
     public interface Listener {
         /** Called when the node's state may have changed. */
@@ -52,15 +58,12 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
     private final ReconnectingConnection connection;
     private final NodeSettings settings;
     private final ServerMode mode;
-    private final ProbeSchedule schedule;
     private final SyncGuardKeeper syncGuard;
-    private final ShutdownFence shutdown;
     private final NodeProcess osProcess;
     private final ProcessExitWatch exitWatch;
     private final ServerPort port;
     private final Listener listener;
     private final ProcessTracker tracker;
-    private final ProblemLog problems;
     private NodeProbe probe;
 
     private Optional<ReportedNodeState> nodeState = Optional.empty();
@@ -73,20 +76,36 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
     /** Whether the last probe was answered completely, so that the view is current. */
     private boolean viewFresh;
 
+    private final Pace pace = Pace.current();
+    private long fullProbeAt;
+    /**
+     * The time at which an empty node's view of the cluster last changed. Such a node is joining, and a light probe
+     * would miss the changes that follow.
+     */
+    private long viewChangedAt = System.nanoTime();
+
+    private long earlyProbeTimer = -1;
+
+    private final Vertx vertx;
+    private NodeProblem problem = NodeProblem.NONE;
+    private Future<?> shutdownFence = Future.succeededFuture();
+
+    /** The last connection failure that was logged; empty while connected. */
+    private Optional<ConnectFailure> failure = Optional.empty();
+
     public NodeWatch(Vertx vertx, NodeOptions options, NodeSettings settings, ServerMode mode, Listener listener) {
         this.options = options;
         this.timing = options.timing();
         this.listener = listener;
         this.tracker = new ProcessTracker(
                 new Host(), timing.heartbeat().toNanos(), timing.hangAfter().toNanos(), System.nanoTime());
-        this.problems = new ProblemLog(vertx, options.redis());
+        this.vertx = vertx;
         this.settings = settings;
         this.mode = mode;
-        this.schedule = new ProbeSchedule(vertx, timing, this::tick);
+
         this.syncGuard = new SyncGuardKeeper(this, options.redis(), mode::fence, listener, settings::isManaged);
-        this.osProcess = new NodeProcess(vertx, timing.hangAfter(), timing.busyAfter(), this::onExitAlarm);
-        this.shutdown = new ShutdownFence(this, settings, mode::fence, osProcess, this::server);
-        this.exitWatch = new ProcessExitWatch(vertx, shutdown::checkLiveness, this::onProcessExit);
+        this.exitWatch = new ProcessExitWatch(vertx, this::checkLiveness, this::onProcessExit);
+        this.osProcess = new NodeProcess(vertx, timing.hangAfter(), timing.busyAfter(), exitWatch::onCheckResult);
         this.port = new ServerPort(options.redis(), options.announced());
         this.connection = new ReconnectingConnection(vertx, options.redis(), options, this);
     }
@@ -106,7 +125,7 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
 
     @Override
     public NodeState state() {
-        return tracker.state(problems.problem(), nodeState, System.nanoTime());
+        return tracker.state(problem, nodeState, System.nanoTime());
     }
 
     /**
@@ -134,7 +153,7 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
 
     @Override
     public Optional<ClusterNodesReply> clusterNodes() {
-        return probe.nodes();
+        return probe.topology().clusterNodes();
     }
 
     /**
@@ -159,12 +178,10 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
             watchProcess(now);
             return Future.succeededFuture();
         }
-        if (problems.problem() != NodeProblem.NONE && !schedule.isRetryDue(now)) {
+        if (problem != NodeProblem.NONE && now - fullProbeAt < timing.retry().toNanos()) {
             return Future.succeededFuture();
         }
-        Future<Void> done = identified && problems.problem() == NodeProblem.NONE
-                ? sendProbe(schedule.depth(now))
-                : sendInitialProbe();
+        Future<Void> done = identified && problem == NodeProblem.NONE ? sendProbe(depth(now)) : sendInitialProbe();
         exitWatch.checkUnlessAnswered(done);
         // Ignore the failure: onDisconnected() handles a lost connection, and the next heartbeat reports it.
         return done.otherwiseEmpty();
@@ -172,10 +189,7 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
 
     /** Takes the place of a {@link #tick} and returns true, unless the node needs attention. */
     public boolean tryOmitProbe() {
-        boolean calm = viewFresh
-                && tracker.isConnected()
-                && !tracker.isProbePending()
-                && problems.problem() == NodeProblem.NONE;
+        boolean calm = viewFresh && tracker.isConnected() && !tracker.isProbePending() && problem == NodeProblem.NONE;
         if (calm) {
             tracker.onTick(System.nanoTime());
         }
@@ -184,7 +198,7 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
 
     @Override
     public Future<Void> refresh() {
-        return sendProbe(NodeProbe.Depth.FULL);
+        return sendProbe(Depth.FULL);
     }
 
     @Override
@@ -208,7 +222,7 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
         boolean busy = probeReplies.stream().anyMatch(reply -> reply.isError("BUSY"));
         tracker.onAnswer(outcome.process(), busy);
         if (outcome.process() == ProcessState.LOADING) {
-            schedule.scheduleEarlyProbe();
+            scheduleEarlyProbe();
         }
         viewFresh = outcome.complete();
         answered = true;
@@ -219,10 +233,15 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
         }
         if (outcome.complete()) {
             syncGuard.guardNewProcess(probe);
-            schedule.onView(nodeState, probe.nodeState());
+            Optional<Long> digest = nodeState.map(ReportedNodeState::viewDigest);
             nodeState = probe.nodeState();
+            if (nodeState
+                    .filter(now -> now.keys() == 0 && !digest.equals(Optional.of(now.viewDigest())))
+                    .isPresent()) {
+                viewChangedAt = System.nanoTime();
+            }
         }
-        problems.onProblem(outcome.problem());
+        onProblem(outcome.problem());
         listener.onStateRead();
         // Run this after the listener, which restores a fence that was lifted manually.
         if (outcome.complete() && probe.mayKeepSyncGuard()) {
@@ -244,7 +263,7 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
         listener.onNodeConnected();
         exitWatch.onConnected();
         tracker.onConnected();
-        problems.onConnected();
+        failure = Optional.empty();
         answered = false;
         identify();
         // This follows the login, which identify() sends. If the connection breaks, onDisconnected() handles that.
@@ -273,7 +292,7 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
         long now = System.nanoTime();
         tracker.onDisconnected(now);
         if (!answered && nodeState.isEmpty()) {
-            problems.onProblem(NodeProblem.NOT_REDIS);
+            onProblem(NodeProblem.NOT_REDIS);
         }
         if (tracker.isGone(now)) {
             listener.onStateRead();
@@ -288,17 +307,17 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
         // A server that has already proved to be Redis may also reject a connection, for example when it has too many
         // clients.
         if (failure == ConnectFailure.GARBAGE && nodeState.isEmpty()) {
-            problems.onProblem(NodeProblem.NOT_REDIS);
+            onProblem(NodeProblem.NOT_REDIS);
         }
         listener.onStateRead();
-        problems.onConnectFailed(failure, cause);
+        logConnectFailure(failure, cause);
     }
 
     private Future<Void> sendInitialProbe() {
         List<RedisRequest> requests = new ArrayList<>();
-        NodeRequests.login(options.credentials()).ifPresent(requests::add);
+        RedisRequest.login(options.credentials()).ifPresent(requests::add);
         int skip = requests.size();
-        requests.addAll(probe.requests(NodeProbe.Depth.CONNECT));
+        requests.addAll(probe.requests(Depth.CONNECT));
         NodeProbe sender = probe;
         return runTimed(requests).map(replies -> {
             identified = processReplies(sender, replies.subList(skip, replies.size()));
@@ -308,20 +327,20 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
         });
     }
 
-    private Future<Void> sendProbe(NodeProbe.Depth depth) {
+    private Future<Void> sendProbe(Depth depth) {
         NodeProbe sender = probe;
         return runTimed(probe.requests(depth)).compose(replies -> {
             processReplies(sender, replies);
-            return depth == NodeProbe.Depth.LIGHT && probe.isStale()
-                    ? sendProbe(NodeProbe.Depth.FULL)
+            return depth == Depth.LIGHT && probe.topology().isStale()
+                    ? sendProbe(Depth.FULL)
                     : Future.succeededFuture();
         });
     }
 
     private Future<List<NodeReply>> runTimed(List<RedisRequest> requests) {
         long start = System.nanoTime();
-        if (requests.size() > probe.requests(NodeProbe.Depth.LIGHT).size()) {
-            schedule.onFullProbe(start);
+        if (requests.size() > probe.requests(Depth.LIGHT).size()) {
+            fullProbeAt = start;
         }
         if (!connection.isOpen()) {
             return connection.run(requests);
@@ -366,10 +385,6 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
         return probe.expiredTimers();
     }
 
-    private void onExitAlarm(NodeProcess.LivenessCheck check) {
-        exitWatch.onCheckResult(check);
-    }
-
     private void onProcessExit(ProcessLiveness liveness) {
         if (liveness == ProcessLiveness.EXITED) {
             connection.onProcessExited();
@@ -393,7 +408,8 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
         @Override
         public ProcessState classifySilence(long silentNanos, boolean inScript, long now) {
             boolean silenceAllowed = now - silenceAllowedUntil < 0
-                    || (silentNanos < LARGEST_VALUE_MILLIS * 1_000_000 && probe.isImporting());
+                    || (silentNanos < LARGEST_VALUE_MILLIS * 1_000_000
+                            && probe.topology().isImporting());
             return osProcess.classifySilence(silentNanos, inScript, silenceAllowed);
         }
 
@@ -401,5 +417,87 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
         public long frozenNanos() {
             return osProcess.frozenNanos();
         }
+    }
+
+    private Depth depth(long now) {
+        // Only a full probe shows that a fence was lifted, so a fenced node is never probed less often.
+        boolean fenced = nodeState.filter(ReportedNodeState::fenced).isPresent();
+        long interval = fenced ? FULL_PROBE_INTERVAL_NANOS : pace.lengthen(FULL_PROBE_INTERVAL_NANOS);
+        boolean full = now - fullProbeAt >= interval || now - viewChangedAt < FULL_PROBE_INTERVAL_NANOS;
+        return full ? Depth.FULL : Depth.LIGHT;
+    }
+
+    /** Schedules an early probe, so that the end of loading is detected without waiting for the next heartbeat. */
+    private void scheduleEarlyProbe() {
+        vertx.cancelTimer(earlyProbeTimer);
+        earlyProbeTimer = vertx.setTimer(timing.reconnect().toMillis(), due -> tick());
+    }
+
+    private void logConnectFailure(ConnectFailure current, Throwable cause) {
+        if (failure.filter(current::equals).isEmpty()) {
+            failure = Optional.of(current);
+            // Log after a delay, because a failover has priority.
+            vertx.setTimer(
+                    ReconnectingConnection.FAILOVER_MILLIS,
+                    timerId -> LOG.info(
+                            "The node at {} cannot be reached ({}): {}", options.redis(), current, reason(cause)));
+        }
+    }
+
+    /** Returns the message of the root cause, which names the actual problem with a certificate. */
+    private static String reason(Throwable cause) {
+        return cause.getCause() == null ? cause.getMessage() : reason(cause.getCause());
+    }
+
+    private void onProblem(NodeProblem found) {
+        if (found == problem) {
+            return;
+        }
+        if (found == NodeProblem.NONE) {
+            LOG.info("The node at {} is usable again", options.redis());
+        } else {
+            LOG.error("The node at {} cannot be used: {}", options.redis(), found.text());
+        }
+        problem = found;
+    }
+
+    /**
+     * Reports a primary as down while it saves its final RDB, which can take minutes. A replica can then take over
+     * immediately, and the save can finish.
+     *
+     * <p>The server keeps running if the save fails. A fence and {@code CLIENT KILL} are therefore queued on the agent's
+     * connection before the shutdown is reported. The server reads them in the same event loop iteration as the writes that
+     * have queued up meanwhile, and closes those clients before it sends any reply.
+     *
+     * <p>Same as {@link NodeProcess#checkLiveness}, except that a managed process that is shutting down is fenced and counts as
+     * {@link ProcessLiveness#EXITING}. Never fails.
+     */
+    private Future<ProcessLiveness> checkLiveness(String runId) {
+        return osProcess
+                .checkLiveness(runId)
+                .compose(liveness -> liveness == ProcessLiveness.RUNNING && settings.isManaged()
+                        ? isShuttingDown(runId)
+                                .map(shuttingDown -> shuttingDown && queueFence()
+                                        ? ProcessLiveness.EXITING
+                                        : ProcessLiveness.RUNNING)
+                        : Future.succeededFuture(liveness));
+    }
+
+    private Future<Boolean> isShuttingDown(String runId) {
+        return server().map(known -> osProcess.inspect(
+                        runId, files -> ServerLog.isSavingFinalRdb(files, known.directory(), known.logFile())))
+                .orElse(Future.succeededFuture(false))
+                .otherwise(false);
+    }
+
+    /** Queues the fence if necessary, and returns whether the commands are pending on the connection. */
+    private boolean queueFence() {
+        if (shutdownFence.isComplete()) {
+            LOG.info("The node is saving its RDB before it exits; reporting it as down from now on");
+            List<RedisRequest> commands = new ArrayList<>(mode.fence());
+            commands.add(TimerRequests.DISCONNECT_CLIENTS);
+            shutdownFence = run(commands);
+        }
+        return !shutdownFence.isComplete();
     }
 }

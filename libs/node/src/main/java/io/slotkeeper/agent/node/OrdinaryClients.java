@@ -3,7 +3,6 @@ package io.slotkeeper.agent.node;
 import io.vertx.core.Future;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -11,11 +10,11 @@ import java.util.function.BooleanSupplier;
  * subscribers, {@code READONLY}, {@code MONITOR} and those of Slotkeeper itself.
  */
 public final class OrdinaryClients {
-    private static final RedisRequest LIST_CLIENTS = NodeRequests.of("CLIENT", "LIST", "TYPE", "normal");
+    private static final RedisRequest LIST_CLIENTS = RedisRequest.of("CLIENT", "LIST", "TYPE", "normal");
     /** The server scans all its clients for each {@code CLIENT KILL}, so a longer pipeline would delay heartbeats. */
     private static final int BATCH_SIZE = 100;
 
-    private final ServingNode node;
+    private final NodeCommands node;
 
     /**
      * The result of closing the connections.
@@ -26,19 +25,20 @@ public final class OrdinaryClients {
     public record Result(boolean interrupted, String refusal) {}
 
     public OrdinaryClients(NodeCommands node) {
-        this.node = new ServingNode(node);
+        this.node = node.serving();
     }
 
     /** Closes the connections. Checks the condition before each batch, because the node may serve again at any time. */
     public Future<Result> closeWhile(BooleanSupplier condition) {
         return node.run(LIST_CLIENTS)
-                .compose(list -> list.isError() ? refused(list) : close(ordinaryClients(list.text()), condition));
+                .compose(list ->
+                        list.isError() ? refused(list.error()) : close(ordinaryClients(list.text()), condition));
     }
 
     /** Returns the IDs of the connections to close, from the reply to {@code CLIENT LIST TYPE normal}. */
     private static List<String> ordinaryClients(String list) {
         return list.lines()
-                .filter(line -> !field(line, "name").startsWith(NodeRequests.CONNECTION_NAME_PREFIX))
+                .filter(line -> !field(line, "name").startsWith(RedisRequest.CONNECTION_NAME_PREFIX))
                 .filter(line -> field(line, "flags").chars().noneMatch(flag -> flag == 'r' || flag == 'O'))
                 .map(line -> field(line, "id"))
                 .toList();
@@ -59,16 +59,15 @@ public final class OrdinaryClients {
         }
         int count = Math.min(BATCH_SIZE, ids.size());
         List<RedisRequest> kills = ids.subList(0, count).stream()
-                .map(id -> NodeRequests.of("CLIENT", "KILL", "ID", id, "SKIPME", "yes"))
+                .map(id -> RedisRequest.of("CLIENT", "KILL", "ID", id, "SKIPME", "yes"))
                 .toList();
-        return node.run(kills).compose(replies -> {
-            Optional<NodeReply> refusal =
-                    replies.stream().filter(NodeReply::isError).findFirst();
-            return refusal.isPresent() ? refused(refusal.get()) : close(ids.subList(count, ids.size()), condition);
-        });
+        return node.run(kills)
+                .compose(replies -> NodeReply.firstError(replies)
+                        .map(OrdinaryClients::refused)
+                        .orElseGet(() -> close(ids.subList(count, ids.size()), condition)));
     }
 
-    private static Future<Result> refused(NodeReply refusal) {
-        return Future.succeededFuture(new Result(false, refusal.error()));
+    private static Future<Result> refused(String error) {
+        return Future.succeededFuture(new Result(false, error));
     }
 }

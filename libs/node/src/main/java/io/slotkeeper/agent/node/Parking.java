@@ -19,8 +19,8 @@ import java.util.List;
  * <p>The leader sees a parked server as the fenced primary that it would be after any other restart. Does no I/O.
  */
 final class Parking {
-    static final RedisRequest PARK = NodeRequests.of("REPLICAOF", List.of(BootGuard.PARKING_ADDRESS.split(" ", -1)));
-    static final RedisRequest UNPARK = NodeRequests.of("REPLICAOF", "NO", "ONE");
+    static final RedisRequest PARK = RedisRequest.of("REPLICAOF", List.of(BootGuard.PARKING_ADDRESS.split(" ", -1)));
+    static final RedisRequest UNPARK = RedisRequest.of("REPLICAOF", "NO", "ONE");
 
     /** The process that started as a primary, and therefore has a replication ID of its own. */
     private String formerPrimary = "";

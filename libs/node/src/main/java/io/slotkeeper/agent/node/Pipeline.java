@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.agent.node.RedisRequest.ReplyLimit;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.node;
 
+import io.micrometer.core.instrument.Timer;
 import io.slotkeeper.core.agent.TimerConnections;
 import io.slotkeeper.core.protocol.TimerTarget;
 import io.vertx.core.AsyncResult;
@@ -19,7 +20,7 @@ public final class PrimaryTimers implements TimerConnections {
     /** Every renewal costs a handshake. */
     private static final long MIN_TLS_MILLIS = 1000;
 
-    private static final RedisRequest NO_PAUSE = NodeRequests.of("CLIENT", "PAUSE", "0", "WRITE");
+    private static final RedisRequest NO_PAUSE = RedisRequest.of("CLIENT", "PAUSE", "0", "WRITE");
 
     private final TimerSockets sockets;
     private final LongSupplier processMinMillis;
@@ -89,8 +90,8 @@ public final class PrimaryTimers implements TimerConnections {
                 send(open);
                 return;
             }
-            RedisRequest read = NodeRequests.of("XREAD", "STREAMS", key, "$");
-            open.run(sockets.afterLogin(NodeRequests.INFO_SERVER, read, NO_PAUSE))
+            RedisRequest read = RedisRequest.of("XREAD", "STREAMS", key, "$");
+            open.run(sockets.afterLogin(RedisRequest.INFO_SERVER, read, NO_PAUSE))
                     .onSuccess(replies -> {
                         if (isAccepted(replies.subList(replies.size() - 3, replies.size()))) {
                             checkCounting(open);
@@ -110,7 +111,7 @@ public final class PrimaryTimers implements TimerConnections {
             List<String> repeated = List.copyOf(cancelled);
             List<RedisRequest> first = sockets.afterLogin();
             repeated.forEach(id -> first.add(TimerRequests.cancel(id)));
-            first.addAll(List.of(NodeRequests.INFO_SERVER, TimerRequests.CLIENT_ID));
+            first.addAll(List.of(RedisRequest.INFO_SERVER, TimerRequests.CLIENT_ID));
             List<RedisRequest> timer =
                     List.of(TimerRequests.delay(key, millis), TimerRequests.PAUSE, TimerRequests.COUNT);
             open.runBoth(first, timer, this::onEnded).onSuccess(replies -> {
@@ -120,8 +121,7 @@ public final class PrimaryTimers implements TimerConnections {
                     // Renewals must not depend on a name server.
                     address = RedisAddress.tcp(
                             open.remoteAddress().hostAddress(), primary.node().port());
-                    long hz = InfoReply.parse(TimerSockets.fromEnd(replies, 2).text())
-                            .number("configured_hz", 1);
+                    long hz = TimerSockets.fromEnd(replies, 2).info().number("configured_hz", 1);
                     listener.onArmed(1 + 1000 / Math.max(1, hz));
                 }
             });

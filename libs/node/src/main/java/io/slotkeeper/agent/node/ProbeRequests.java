@@ -9,15 +9,15 @@ import java.util.List;
  */
 final class ProbeRequests {
     private static final List<RedisRequest> LIGHT =
-            List.of(NodeRequests.INFO_REPLICATION, NodeRequests.INFO_KEYSPACE, TimerRequests.STATISTICS);
-    private static final RedisRequest STATS = NodeRequests.of("INFO", "stats");
+            List.of(RedisRequest.INFO_REPLICATION, RedisRequest.INFO_KEYSPACE, TimerRequests.STATISTICS);
+    private static final RedisRequest STATS = RedisRequest.of("INFO", "stats");
     private static final List<RedisRequest> SETTINGS =
-            List.of(NodeRequests.configGet("min-replicas-*"), NodeRequests.configGet("repl*"));
+            List.of(RedisRequest.configGet("min-replicas-*"), RedisRequest.configGet("repl*"));
     private static final List<RedisRequest> PROCESS = List.of(
-            NodeRequests.of("INFO", "server"),
+            RedisRequest.INFO_SERVER,
             TimerRequests.STATISTICS,
-            NodeRequests.configGet("logfile"),
-            NodeRequests.configGet("dir"));
+            RedisRequest.configGet("logfile"),
+            RedisRequest.configGet("dir"));
 
     private final List<RedisRequest> requests;
     private final int lightEnd;
@@ -38,7 +38,7 @@ final class ProbeRequests {
         requests = List.copyOf(all);
     }
 
-    List<RedisRequest> of(NodeProbe.Depth depth) {
+    List<RedisRequest> of(Depth depth) {
         return switch (depth) {
             case LIGHT -> requests.subList(0, lightEnd);
             case FULL -> requests.subList(0, fullEnd);
@@ -66,5 +66,18 @@ final class ProbeRequests {
     /** Returns the replies about the process; empty unless the probe was the first on its connection. */
     List<NodeReply> processDetails(List<NodeReply> replies) {
         return replies.subList(Math.min(fullEnd, replies.size()), replies.size());
+    }
+
+    /** The amount of state that a probe reads. */
+    enum Depth {
+        /** Reads the role, offset, key count and expired timers, and sends the driver's light requests. Used for every heartbeat. */
+        LIGHT,
+        /**
+         * Also reads the topology and the settings. Used when they may have changed, after commands, and once per
+         * second.
+         */
+        FULL,
+        /** Also reads the process details. Used on a new connection. */
+        CONNECT
     }
 }

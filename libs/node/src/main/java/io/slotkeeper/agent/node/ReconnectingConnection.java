@@ -7,8 +7,13 @@ import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.ProtocolException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import javax.net.ssl.SSLException;
 
 /**
  * A connection to the node that reconnects until {@link #close()} is called.
@@ -53,7 +58,6 @@ public final class ReconnectingConnection implements NodeCommands {
         }
     }
 
-    private static final RedisRequest PING = RedisRequest.of("PING");
     private static final long JUST_BROKEN_NANOS = 1_000_000_000;
 
     /** No server restarts this quickly, and the failover needs the CPU in the meantime. */
@@ -63,6 +67,12 @@ public final class ReconnectingConnection implements NodeCommands {
      * within a few attempts.
      */
     private static final int IMMEDIATE_RETRIES = 10;
+    /**
+     * A server that rejects {@code PING} with one of these errors accepts further commands, whose replies give more
+     * detail.
+     */
+    private static final List<String> RECOVERABLE_ERRORS =
+            List.of("NOAUTH", "NOPERM", "LOADING", "MISCONF", "BUSY", "MASTERDOWN");
 
     private final Vertx vertx;
     private final RedisAddress address;
@@ -165,37 +175,34 @@ public final class ReconnectingConnection implements NodeCommands {
                 attemptFailed(ConnectFailure.NO_ANSWER, new NodeLostException(true, "no reply to PING"));
             }
         });
-        HostNames.SYSTEM
+        Future<Pipeline> opened = HostNames.SYSTEM
                 .resolve(vertx, address.toSocketAddress())
                 .compose(client::connect)
-                .map(socket -> new Pipeline(socket, address, renamed))
-                .compose(fresh -> fresh.run(PING).map(reply -> new PingResult(fresh, reply)))
-                .onComplete(result -> {
-                    vertx.cancelTimer(timer);
-                    if (generation != current) {
-                        // The client of this attempt has been closed, and its connection with it.
-                        return;
-                    }
-                    if (result.succeeded()) {
-                        onPingReply(result.result());
-                    } else {
-                        attemptFailed(ConnectErrors.of(result.cause(), address.isUnix()), result.cause());
-                    }
-                });
+                .map(socket -> new Pipeline(socket, address, renamed));
+        opened.compose(fresh -> fresh.run(RedisRequest.PING)).onComplete(result -> {
+            vertx.cancelTimer(timer);
+            if (generation != current) {
+                // The client of this attempt has been closed, and its connection with it.
+                return;
+            }
+            if (result.succeeded()) {
+                onPingReply(opened.result(), result.result());
+            } else {
+                attemptFailed(classify(result.cause(), address.isUnix()), result.cause());
+            }
+        });
     }
 
-    private record PingResult(Pipeline connection, NodeReply reply) {}
-
-    private void onPingReply(PingResult ping) {
-        Optional<ConnectFailure> failure = ConnectErrors.of(ping.reply);
+    private void onPingReply(Pipeline opened, NodeReply reply) {
+        Optional<ConnectFailure> failure = classify(reply);
         if (failure.isPresent()) {
             discardClient();
-            attemptFailed(failure.get(), new NodeLostException(false, ping.reply.error()));
+            attemptFailed(failure.get(), new NodeLostException(false, reply.error()));
             return;
         }
         long current = ++generation;
 
-        connection = ping.connection;
+        connection = opened;
         connection.onClose(() -> onClosed(current));
         listener.onConnected();
     }
@@ -271,5 +278,38 @@ public final class ReconnectingConnection implements NodeCommands {
         NetClientOptions net = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout((int)
                 timing.connectTimeout().toMillis());
         return vertx.createNetClient(tls.map(files -> files.secure(net)).orElse(net));
+    }
+
+    /** Classifies the reply to the first {@code PING}. Returns empty if the connection is usable. */
+    private static Optional<ConnectFailure> classify(NodeReply pingReply) {
+        if (!pingReply.isError() || RECOVERABLE_ERRORS.stream().anyMatch(pingReply::isError)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                pingReply.error().startsWith("ERR max number of clients")
+                        ? ConnectFailure.PUT_OFF
+                        : ConnectFailure.GARBAGE);
+    }
+
+    private static ConnectFailure classify(Throwable failure, boolean unixSocket) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            String text = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
+            if (cause instanceof ConnectException && text.contains("refused")) {
+                return ConnectFailure.REFUSED;
+            }
+            if (unixSocket && cause instanceof IOException && text.contains("no such file")) {
+                return ConnectFailure.NO_SOCKET;
+            }
+            if (cause instanceof NodeLostException && cause.getCause() == null) {
+                // The remote end read the PING and closed the connection, as a proxy without a backend does.
+                return ConnectFailure.GARBAGE;
+            }
+            // A dying process closes the connection in the middle of the TLS handshake.
+            boolean disconnected = text.contains("closed") || text.contains("reset");
+            if (cause instanceof ProtocolException || (cause instanceof SSLException && !disconnected)) {
+                return ConnectFailure.GARBAGE;
+            }
+        }
+        return ConnectFailure.OTHER;
     }
 }

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.resp.RespReader;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.buffer.Buffer;
@@ -7,7 +8,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A Redis command that is encoded while it is built. Once it has all its arguments, any thread may send it any number
@@ -16,6 +19,31 @@ import java.util.List;
 public final class RedisRequest {
     /** The initial buffer size, which fits a command for one slot. */
     private static final int INITIAL_BYTES = 104;
+    /** Reads the role, the replication offset and the link state. */
+    public static final RedisRequest INFO_REPLICATION = of("INFO", "replication");
+
+    public static final RedisRequest UNPAUSE = of("CLIENT", "UNPAUSE");
+
+    public static final RedisRequest INFO_SERVER = of("INFO", "server");
+
+    public static final RedisRequest INFO_KEYSPACE = of("INFO", "keyspace");
+    public static final RedisRequest INFO_MEMORY = of("INFO", "memory");
+    public static final RedisRequest PING = of("PING");
+    public static final RedisRequest ASKING = of("ASKING");
+    public static final RedisRequest MULTI = of("MULTI");
+    public static final RedisRequest EXEC = of("EXEC");
+
+    /**
+     * Records in the sync guard that this process's data is authoritative, because the node was elected and did not
+     * merely start as a primary.
+     */
+    public static final RedisRequest MARK_AS_ELECTED = configSet(SyncGuard.SETTING, SyncGuard.ELECTED.value());
+
+    /** The start of the name of every connection that Slotkeeper keeps open when it disconnects a node's clients. */
+    public static final String CONNECTION_NAME_PREFIX = "slotkeeper-";
+
+    /** Names a connection of the agent. A failure is harmless: the connection may then be closed, and is reopened. */
+    static final RedisRequest SET_NAME = of("CLIENT", "SETNAME", CONNECTION_NAME_PREFIX + "agent");
 
     private final String command;
     private final RespWriter words = new RespWriter(INITIAL_BYTES);
@@ -26,9 +54,15 @@ public final class RedisRequest {
         this.command = command;
     }
 
-    /** Creates a request without arguments. */
-    public static RedisRequest of(String command) {
-        return new RedisRequest(command).arg(command);
+    /** Creates a request to which more arguments may be appended. */
+    public static RedisRequest of(String command, String... arguments) {
+        return of(command, List.of(arguments));
+    }
+
+    public static RedisRequest of(String command, Collection<String> arguments) {
+        RedisRequest request = new RedisRequest(command).arg(command);
+        arguments.forEach(request::arg);
+        return request;
     }
 
     /** Appends an argument, encoded as UTF-8. */
@@ -112,5 +146,37 @@ public final class RedisRequest {
     @Override
     public String toString() {
         return command;
+    }
+
+    /** Builds {@code AUTH}; empty if there are no credentials. */
+    public static Optional<RedisRequest> login(Optional<Credentials> credentials) {
+        return credentials.map(RedisRequest::login);
+    }
+
+    /** Builds {@code AUTH}. */
+    public static RedisRequest login(Credentials credentials) {
+        List<String> words = new ArrayList<>(credentials.user().stream().toList());
+        words.add(credentials.password().reveal());
+        return of("AUTH", words);
+    }
+
+    /** Builds {@code CONFIG SET}. */
+    public static RedisRequest configSet(String name, String value) {
+        return of("CONFIG", "SET", name, value);
+    }
+
+    /** Builds {@code CONFIG GET}. */
+    public static RedisRequest configGet(String name) {
+        return of("CONFIG", "GET", name);
+    }
+
+    /**
+     * How much of a reply is kept. The rest is dropped as it arrives.
+     *
+     * @param arrayBytes an array gets no more elements once they have this size
+     * @param stringBytes the length at which each string is cut
+     */
+    record ReplyLimit(long arrayBytes, long stringBytes) {
+        static final ReplyLimit NONE = new ReplyLimit(Long.MAX_VALUE, Long.MAX_VALUE);
     }
 }

@@ -22,7 +22,7 @@ public final class ReplicaAckRequester {
      * Waits for more replicas than exist, because the server requests acknowledgements only if {@code WAIT} has to
      * block.
      */
-    private static final RedisRequest REQUEST_ACKS = NodeRequests.of("WAIT", "255", "1");
+    private static final RedisRequest REQUEST_ACKS = RedisRequest.of("WAIT", "255", "1");
 
     private final SideConnection node;
     private final NodeSettings settings;

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param priority the server's {@code replica-priority}
  * @param acknowledgingReplicas the number of connected replicas that can answer {@code WAIT}
  * @param responsiveReplicas the number of replicas that are in fact sending acknowledgments
- * @param applyErrors see {@link ApplyErrors}
+ * @param applyErrors the number of its primary's commands that a replica has failed to apply since its last full sync
  * @param syncRequested whether a replica or a backup is waiting for an RDB
  * @param primaryAddress the host and port of a replica's primary, separated by a space
  */

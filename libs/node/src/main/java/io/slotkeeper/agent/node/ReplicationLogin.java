@@ -27,7 +27,7 @@ public final class ReplicationLogin {
     }
 
     public static Future<ReplicationLogin> read(NodeCommands node) {
-        return node.run(List.of(NodeRequests.configGet(USER), NodeRequests.configGet(PASSWORD)))
+        return node.run(List.of(RedisRequest.configGet(USER), RedisRequest.configGet(PASSWORD)))
                 .map(replies -> new ReplicationLogin(
                         replies.get(0).fields().getOrDefault(USER, ""),
                         replies.get(1).fields().getOrDefault(PASSWORD, "")));
@@ -57,12 +57,12 @@ public final class ReplicationLogin {
         if (password.isEmpty()) {
             return List.of();
         }
-        return List.of(user.isEmpty() ? NodeRequests.of("AUTH", password) : NodeRequests.of("AUTH", user, password));
+        return List.of(user.isEmpty() ? RedisRequest.of("AUTH", password) : RedisRequest.of("AUTH", user, password));
     }
 
     /** Returns the request that sets the agent's current password. Its error reply can contain the password. */
     public static RedisRequest renewal(Credentials agent) {
-        return NodeRequests.configSet(PASSWORD, agent.password().reveal());
+        return RedisRequest.configSet(PASSWORD, agent.password().reveal());
     }
 
     private static String orDefault(String user) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.agent.node.RedisRequest.ReplyLimit;
 import io.slotkeeper.resp.RespParser;
 import java.net.ProtocolException;
 import java.util.ArrayDeque;

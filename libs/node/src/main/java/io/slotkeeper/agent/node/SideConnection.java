@@ -85,12 +85,12 @@ public final class SideConnection implements NodeCommands, ReconnectingConnectio
         Promise<Void> currentReady = ready;
         ReconnectingConnection current = connection.orElseThrow();
         Future<?> loggedIn = logIn();
-        current.run(NodeRequests.SET_NAME);
+        current.run(RedisRequest.SET_NAME);
         loggedIn.onSuccess(answered -> currentReady.tryComplete());
     }
 
     private Future<?> logIn() {
-        return NodeRequests.login(options.credentials())
+        return RedisRequest.login(options.credentials())
                 .map(login -> connection
                         .orElseThrow()
                         .run(List.of(login))

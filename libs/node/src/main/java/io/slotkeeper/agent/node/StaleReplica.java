@@ -23,9 +23,9 @@ public final class StaleReplica {
 
     /** Runs the requests with the setting overridden. Use only for a node that {@link #hasRefused}. */
     public static Future<List<NodeReply>> run(NodeCommands node, List<RedisRequest> requests) {
-        List<RedisRequest> all = new ArrayList<>(List.of(NodeRequests.configSet(SERVE_STALE_DATA, "yes")));
+        List<RedisRequest> all = new ArrayList<>(List.of(RedisRequest.configSet(SERVE_STALE_DATA, "yes")));
         all.addAll(requests);
-        all.add(NodeRequests.configSet(SERVE_STALE_DATA, "no"));
+        all.add(RedisRequest.configSet(SERVE_STALE_DATA, "no"));
         return node.run(all).map(replies -> replies.subList(1, replies.size() - 1));
     }
 }

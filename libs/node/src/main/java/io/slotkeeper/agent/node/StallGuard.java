@@ -44,7 +44,7 @@ public final class StallGuard {
 
     /** Servers before Redis 7.2 use the first address for a connection that was reset, and later ones the second. */
     private static final List<RedisRequest> STOP_IF_RESET = Stream.of("?:0", "")
-            .map(address -> NodeRequests.of("CLIENT", "KILL", "ADDR", address, "SKIPME", "no"))
+            .map(address -> RedisRequest.of("CLIENT", "KILL", "ADDR", address, "SKIPME", "no"))
             .toList();
 
     /** What the guard proves about a server that does not answer. */
@@ -150,7 +150,7 @@ public final class StallGuard {
         }
         return sockets.connect(address)
                 .compose(open -> open.run(
-                                sockets.afterLogin(NodeRequests.configGet("io-threads"), ServerPort.CLIENT_INFO))
+                                sockets.afterLogin(RedisRequest.configGet("io-threads"), ServerPort.CLIENT_INFO))
                         .compose(replies -> {
                             // A proxy would not pass a reset on.
                             if (!TimerSockets.fromEnd(replies, 1)
@@ -198,7 +198,7 @@ public final class StallGuard {
                     TimerRequests.cancel(guardId.text()));
             return takeDefuser().compose(defuser -> {
                 singleThreaded = defuser.singleThreaded;
-                return defuser.connection.runBoth(List.of(NodeRequests.of("PING")), timer, ended -> {
+                return defuser.connection.runBoth(List.of(RedisRequest.PING), timer, ended -> {
                     if (ended.succeeded() && running) {
                         idleDefusers.add(defuser);
                     } else {
@@ -216,15 +216,15 @@ public final class StallGuard {
             List<RedisRequest> timer = new ArrayList<>(List.of(TimerRequests.delay(key, millis)));
             timer.addAll(STOP_IF_RESET);
             timer.addAll(List.of(
-                    NodeRequests.of("MULTI"),
+                    RedisRequest.MULTI,
                     TimerRequests.delay(key, 1),
                     TimerRequests.PAUSE,
                     TimerRequests.COUNT,
                     TimerRequests.DISCONNECT_CLIENTS,
-                    NodeRequests.of("EXEC")));
+                    RedisRequest.EXEC));
             sent = true;
             sentNanos = System.nanoTime();
-            return guard.runBoth(List.of(NodeRequests.of("PING")), timer, ended -> close());
+            return guard.runBoth(List.of(RedisRequest.PING), timer, ended -> close());
         }
 
         boolean hasExpired() {

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.agent.node.RedisRequest.ReplyLimit;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -80,9 +81,9 @@ public final class Subscription {
             }
         });
         List<RedisRequest> requests = new ArrayList<>(
-                NodeRequests.login(options.credentials()).stream().toList());
-        requests.add(NodeRequests.SET_NAME);
-        requests.add(NodeRequests.of("SUBSCRIBE", channel));
+                RedisRequest.login(options.credentials()).stream().toList());
+        requests.add(RedisRequest.SET_NAME);
+        requests.add(RedisRequest.of("SUBSCRIBE", channel));
         loginReplies = requests.size() - 1;
         RespWriter out = new RespWriter();
         for (RedisRequest original : requests) {

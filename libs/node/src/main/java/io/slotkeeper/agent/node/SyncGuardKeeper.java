@@ -86,9 +86,9 @@ final class SyncGuardKeeper {
                 "The node at {} has started without blocking full syncs; they are blocked now, until its data is verified",
                 address);
         return node.run(List.of(
-                        NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.UNVERIFIED.value()),
-                        NodeRequests.configSet("repl-diskless-sync", "yes"),
-                        NodeRequests.configSet(NodeSettings.SYNC_MAX_REPLICAS, "0")))
+                        RedisRequest.configSet(SyncGuard.SETTING, SyncGuard.UNVERIFIED.value()),
+                        RedisRequest.configSet("repl-diskless-sync", "yes"),
+                        RedisRequest.configSet(NodeSettings.SYNC_MAX_REPLICAS, "0")))
                 // Ignore the last reply: Redis 6.2 neither has nor needs that setting.
                 .onSuccess(replies -> replies.stream()
                         .limit(2)
@@ -129,23 +129,19 @@ final class SyncGuardKeeper {
         }
         changing = true;
         node.run(List.of(
-                        NodeRequests.configGet(SyncGuard.SETTING),
-                        NodeRequests.configGet(FenceValue.SETTING),
-                        NodeRequests.configGet(NodeSettings.MAX_LAG),
-                        NodeRequests.INFO_REPLICATION))
+                        RedisRequest.configGet(SyncGuard.SETTING),
+                        RedisRequest.configGet(FenceValue.SETTING),
+                        RedisRequest.configGet(NodeSettings.MAX_LAG),
+                        RedisRequest.INFO_REPLICATION))
                 .compose(now -> {
-                    boolean fenced = FenceValue.isFence(value(now.get(1))) && !NodeSettings.isOff(value(now.get(2)));
-                    return SyncGuard.parse(value(now.get(0))) == nodeState.syncGuard()
-                                    && stillApplies.test(
-                                            InfoReply.parse(now.get(3).text()), fenced)
-                            ? node.run(NodeRequests.configSet(SyncGuard.SETTING, next.value()))
+                    boolean fenced = FenceValue.isFence(now.get(1).setting())
+                            && !NodeSettings.isOff(now.get(2).setting());
+                    return SyncGuard.parse(now.get(0).setting()) == nodeState.syncGuard()
+                                    && stillApplies.test(now.get(3).info(), fenced)
+                            ? node.run(RedisRequest.configSet(SyncGuard.SETTING, next.value()))
                             : Future.succeededFuture();
                 })
                 .onComplete(done -> changing = false)
                 .onFailure(e -> LOG.debug("Failed to change the sync guard; retrying after the next probe", e));
-    }
-
-    private static String value(NodeReply setting) {
-        return setting.size() == 2 ? setting.element(1).text() : "";
     }
 }

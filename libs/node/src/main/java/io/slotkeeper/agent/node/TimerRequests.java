@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
  * it as often with an invalid argument. The command's statistics therefore show how many timers have expired since writes last resumed.
  */
 public final class TimerRequests {
-    public static final RedisRequest STATISTICS = NodeRequests.of("INFO", "commandstats");
+    public static final RedisRequest STATISTICS = RedisRequest.of("INFO", "commandstats");
     public static final RedisRequest PAUSE =
-            NodeRequests.of("CLIENT", "PAUSE", Long.toString(PauseKeeper.UNLIMITED_MILLIS), "WRITE");
-    public static final RedisRequest COUNT = NodeRequests.of("LOLWUT", "VERSION", "1");
-    public static final RedisRequest DISCONNECT_CLIENTS = NodeRequests.of("CLIENT", "KILL", "TYPE", "normal");
-    static final RedisRequest DEDUCT = NodeRequests.of("LOLWUT", "VERSION", "none");
-    static final RedisRequest CLIENT_ID = NodeRequests.of("CLIENT", "ID");
+            RedisRequest.of("CLIENT", "PAUSE", Long.toString(PauseKeeper.UNLIMITED_MILLIS), "WRITE");
+    public static final RedisRequest COUNT = RedisRequest.of("LOLWUT", "VERSION", "1");
+    public static final RedisRequest DISCONNECT_CLIENTS = RedisRequest.of("CLIENT", "KILL", "TYPE", "normal");
+    static final RedisRequest DEDUCT = RedisRequest.of("LOLWUT", "VERSION", "none");
+    static final RedisRequest CLIENT_ID = RedisRequest.of("CLIENT", "ID");
 
     private static final String STATISTIC = "cmdstat_lolwut:";
     private static final Pattern CALLS = Pattern.compile("calls=([0-9]{1,18}),[^\\n]*failed_calls=([0-9]{1,18})");
@@ -39,11 +39,11 @@ public final class TimerRequests {
     }
 
     static RedisRequest delay(String key, long millis) {
-        return NodeRequests.of("XREAD", "BLOCK", Long.toString(millis), "STREAMS", key, "$");
+        return RedisRequest.of("XREAD", "BLOCK", Long.toString(millis), "STREAMS", key, "$");
     }
 
     static RedisRequest cancel(String clientId) {
-        return NodeRequests.of("CLIENT", "KILL", "ID", clientId);
+        return RedisRequest.of("CLIENT", "KILL", "ID", clientId);
     }
 
     /** Returns the number of expired timers from the reply to {@link #STATISTICS}. It is negative if two agents have deducted the same one. */
@@ -58,7 +58,7 @@ public final class TimerRequests {
 
     /** Returns the commands that end the pause, and bring this count to zero. */
     public static List<RedisRequest> resume(long expired) {
-        List<RedisRequest> requests = new ArrayList<>(List.of(NodeRequests.UNPAUSE));
+        List<RedisRequest> requests = new ArrayList<>(List.of(RedisRequest.UNPAUSE));
         requests.addAll(Collections.nCopies(Math.toIntExact(Math.abs(expired)), expired > 0 ? DEDUCT : COUNT));
         return requests;
     }

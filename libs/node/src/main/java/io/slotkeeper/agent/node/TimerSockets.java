@@ -44,8 +44,8 @@ final class TimerSockets {
     /** Returns the first requests of a connection, followed by these. */
     List<RedisRequest> afterLogin(RedisRequest... requests) {
         List<RedisRequest> all = new ArrayList<>();
-        NodeRequests.login(options.credentials()).ifPresent(all::add);
-        all.add(NodeRequests.SET_NAME);
+        RedisRequest.login(options.credentials()).ifPresent(all::add);
+        all.add(RedisRequest.SET_NAME);
         all.addAll(List.of(requests));
         return all;
     }

@@ -16,7 +16,7 @@ import java.lang.invoke.MethodHandle;
  */
 final class Libc {
     static final int ESRCH = 3;
-    static final int EINTR = 4;
+    private static final int EINTR = 4;
     static final int POLLIN = 1;
 
     private static final int EFD_CLOEXEC = 0x80000;
@@ -68,13 +68,18 @@ final class Libc {
     }
 
     /**
-     * Calls poll(2) without a timeout.
+     * Calls poll(2) without a timeout, and again if a signal interrupts it.
      *
      * @param entries two ints per {@code struct pollfd} on a little-endian machine: the descriptor and the events
      */
     static void poll(int[] entries) throws ErrnoException {
         try (Arena arena = Arena.ofConfined()) {
             call(POLL, arena.allocateFrom(JAVA_INT, entries).address(), entries.length / 2, -1);
+        } catch (ErrnoException e) {
+            if (e.errno() != EINTR) {
+                throw e;
+            }
+            poll(entries);
         }
     }
 

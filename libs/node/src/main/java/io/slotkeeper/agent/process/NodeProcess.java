@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.process;
 
+import io.slotkeeper.agent.process.HangDetector.CpuTimes;
 import io.slotkeeper.core.detect.ProcessEvidence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Context;
@@ -13,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -40,6 +43,16 @@ public final class NodeProcess {
     private static final long POLL_MILLIS = 2;
     private static final Pattern TITLE_PORT = Pattern.compile(":[0-9]{2,5}\\b");
     private static final Path PROC = Path.of("/proc");
+    private static final String SUSPEND_SCRIPT = """
+            same() { [ "$(sed 's/.*) //' "/proc/$1/stat" 2>/dev/null | cut -d' ' -f20)" = "$2" ]; }
+            resume() { trap '' INT TERM HUP; same "$1" "$2" && kill -CONT "$1"; kill "$nap" 2>/dev/null; exit 0; }
+            trap 'resume "$1" "$2"' INT TERM HUP
+            same "$1" "$2" || exit 1
+            sleep "$3" & nap=$!
+            kill -STOP "$1" || { kill "$nap"; exit 1; }
+            wait "$nap"
+            resume "$1" "$2"
+            """;
 
     private final Vertx vertx;
 
@@ -92,8 +105,7 @@ public final class NodeProcess {
             return;
         }
         found = Optional.empty();
-        lookup = procWorkers
-                .executeBlocking(() -> find(node), false)
+        lookup = onWorker(() -> find(node))
                 // Unlike a listener, this step has run by the time that the lookup counts as complete.
                 .map(process -> {
                     found = process;
@@ -140,11 +152,8 @@ public final class NodeProcess {
         // With set-proc-title no, or a title template without the address, the command line names no port.
         boolean port = command.contains(":" + node.port())
                 || (!TITLE_PORT.matcher(command).find() && hasListener(node));
-        boolean permitted = handle.get()
-                        .info()
-                        .user()
-                        .equals(ProcessHandle.current().info().user())
-                || ProcessHandle.current().info().user().filter("root"::equals).isPresent();
+        Optional<String> ownUser = ProcessHandle.current().info().user();
+        boolean permitted = handle.get().info().user().equals(ownUser) || ownUser.equals(Optional.of("root"));
         if (!server || !permitted || !((port && matchesUptime(handle.get(), node)) || listens(node))) {
             return Optional.empty();
         }
@@ -196,8 +205,7 @@ public final class NodeProcess {
         sampling = true;
         IdentifiedProcess process = found.get();
         cpuTimes(process.runId)
-                .compose(times -> procWorkers
-                        .executeBlocking(() -> stat(process), false)
+                .compose(times -> onWorker(() -> stat(process))
                         .otherwise(Optional.empty())
                         .onSuccess(stat -> hangDetector.sample(stat, times, System.nanoTime())))
                 .onComplete(looked -> sampling = false);
@@ -209,14 +217,14 @@ public final class NodeProcess {
      */
     public Future<ProcessLiveness> checkLiveness(String runId) {
         return processOf(runId)
-                .compose(process -> procWorkers.executeBlocking(() -> livenessOf(process), false))
+                .compose(process -> onWorker(() -> livenessOf(process)))
                 .otherwise(ProcessLiveness.RUNNING);
     }
 
     /** Returns whether a signal or a debugger has stopped the process; false if that cannot be determined. Never fails. */
     public Future<Boolean> isStopped(String runId) {
         return processOf(runId)
-                .compose(process -> procWorkers.executeBlocking(() -> stat(process), false))
+                .compose(process -> onWorker(() -> stat(process)))
                 .map(stat -> stat.filter(seen -> Character.toUpperCase(seen.state()) == 'T')
                         .isPresent())
                 .otherwise(false);
@@ -238,8 +246,7 @@ public final class NodeProcess {
     /** Returns the times of the process's main thread, which reads the commands, or {@link CpuTimes#UNKNOWN}. Never fails. */
     private Future<CpuTimes> cpuTimes(String runId) {
         return processOf(runId)
-                .compose(process -> procWorkers
-                        .executeBlocking(() -> readSchedStat(process), false)
+                .compose(process -> onWorker(() -> readSchedStat(process))
                         .map(sample -> new CpuTimes(sample.ranNanos(), process.waiting.update(sample))))
                 .otherwise(CpuTimes.UNKNOWN);
     }
@@ -329,21 +336,14 @@ public final class NodeProcess {
         ProcessHandle handle = target.handle;
         LOG.warn("Killing process {} of the node", handle.pid());
         // Java compares the start time, so a process that has reused the PID is not killed.
-        return procWorkers
-                .executeBlocking(
-                        () -> {
-                            if (stat(target).isPresent() && !handle.destroyForcibly() && handle.isAlive()) {
-                                throw new IOException(
-                                        "the agent's user is not permitted to kill process " + handle.pid());
-                            }
-                            return null;
-                        },
-                        false)
-                .compose(sent -> awaitState(
-                        target,
-                        ProcessStat::isDead,
-                        System.nanoTime() + KILL_TIMEOUT_NANOS,
-                        "was sent SIGKILL but has not exited yet"));
+        return onWorker(() -> stat(target).isPresent() && !handle.destroyForcibly() && handle.isAlive())
+                .compose(denied -> denied
+                        ? Future.failedFuture("the agent's user is not permitted to kill process " + handle.pid())
+                        : awaitState(
+                                target,
+                                ProcessStat::isDead,
+                                System.nanoTime() + KILL_TIMEOUT_NANOS,
+                                "was sent SIGKILL but has not exited yet"));
     }
 
     /**
@@ -356,13 +356,7 @@ public final class NodeProcess {
     public Future<Void> suspend(String runId, Duration time) {
         return processOf(runId).compose(target -> {
             LOG.warn("Suspending process {} of the node for {} ms", target.handle.pid(), time.toMillis());
-            return procWorkers
-                    .executeBlocking(
-                            () -> {
-                                TimedSuspend.start(target.handle.pid(), target.startTicks, time);
-                                return null;
-                            },
-                            false)
+            return onWorker(() -> startSuspendScript(target.handle.pid(), target.startTicks, time))
                     .compose(begun -> awaitState(
                             target,
                             s -> s.state() == 'T',
@@ -374,8 +368,7 @@ public final class NodeProcess {
     /** Waits until the process reaches a state or exits. */
     private Future<Void> awaitState(
             IdentifiedProcess process, Predicate<ProcessStat> reached, long deadlineNanos, String timeoutMessage) {
-        return procWorkers
-                .executeBlocking(() -> stat(process).filter(reached.negate()).isEmpty(), false)
+        return onWorker(() -> stat(process).filter(reached.negate()).isEmpty())
                 .otherwise(true)
                 .compose(done -> {
                     if (done) {
@@ -386,5 +379,34 @@ public final class NodeProcess {
                             : vertx.timer(POLL_MILLIS)
                                     .compose(tick -> awaitState(process, reached, deadlineNanos, timeoutMessage));
                 });
+    }
+
+    /**
+     * Suspends a process with SIGSTOP and resumes it with SIGCONT after a fixed time. A small shell script sends both
+     * signals, so the process resumes even if the agent or the requester dies in the meantime.
+     *
+     * <p>The script checks the process's start time, so it never signals another process that has reused the PID. Needs
+     * {@code sh}, {@code kill} and {@code /proc}.
+     *
+     * <p>Starts the script and returns as soon as the shell is running.
+     */
+    private static Process startSuspendScript(long pid, long startTicks, Duration time) throws IOException {
+        String seconds = String.format(Locale.ROOT, "%.3f", time.toMillis() / 1000.0);
+        return new ProcessBuilder(List.of(
+                        "sh",
+                        "-c",
+                        SUSPEND_SCRIPT,
+                        "slotkeeper-drill",
+                        Long.toString(pid),
+                        Long.toString(startTicks),
+                        seconds))
+                .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+    }
+
+    private <T> Future<T> onWorker(Callable<T> work) {
+        return procWorkers.executeBlocking(work, false);
     }
 }

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -56,9 +55,8 @@ public record OrderlyExits(String current, List<String> predecessors) {
 
     /** An orderly exit always completes the AOF, but need not save an RDB. */
     static OrderlyExits ofStarts(List<String> lines, boolean fromAof) {
-        List<String> newestFirst = new ArrayList<>(lines);
-        Collections.reverse(newestFirst);
-        String current = newestFirst.isEmpty() ? "" : newestFirst.remove(0);
+        List<String> newestFirst = new ArrayList<>(lines.reversed());
+        String current = newestFirst.isEmpty() ? "" : newestFirst.removeFirst();
         return new OrderlyExits(current, fromAof ? newestFirst : List.of());
     }
 

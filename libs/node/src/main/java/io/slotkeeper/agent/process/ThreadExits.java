@@ -54,7 +54,7 @@ final class ThreadExits implements AutoCloseable {
             for (long thread : threads) {
                 descriptors.add(Libc.openThread(thread));
             }
-            poll(IntStream.concat(
+            Libc.poll(IntStream.concat(
                             IntStream.of(cancelDescriptor), descriptors.stream().mapToInt(Integer::intValue))
                     .flatMap(descriptor -> IntStream.of(descriptor, Libc.POLLIN))
                     .toArray());
@@ -65,19 +65,6 @@ final class ThreadExits implements AutoCloseable {
         } finally {
             for (int descriptor : descriptors) {
                 Libc.close(descriptor);
-            }
-        }
-    }
-
-    private static void poll(int[] entries) throws Libc.ErrnoException {
-        while (true) {
-            try {
-                Libc.poll(entries);
-                return;
-            } catch (Libc.ErrnoException e) {
-                if (e.errno() != Libc.EINTR) {
-                    throw e;
-                }
             }
         }
     }

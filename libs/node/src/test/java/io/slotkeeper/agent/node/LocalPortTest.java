@@ -2,6 +2,7 @@ package io.slotkeeper.agent.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.node.ServerPort.LocalPort;
 import io.slotkeeper.core.detect.ProcessEvidence;
 import io.slotkeeper.local.FreePorts;
 import java.io.IOException;

@@ -62,7 +62,7 @@ class PipelineIT {
     void onlyATruncatableReplyIsTruncated() throws TimeoutException {
         List<String> script = List.of("return {'ab', 'cd', 'ef'}", "0");
         List<RedisRequest> lists =
-                List.of(NodeRequests.of("EVAL", script).truncateReplyAfter(3), NodeRequests.of("EVAL", script));
+                List.of(RedisRequest.of("EVAL", script).truncateReplyAfter(3), RedisRequest.of("EVAL", script));
 
         List<NodeReply> replies = withPipeline(node -> node.run(lists));
 
@@ -96,7 +96,7 @@ class PipelineIT {
     void aCallbackThatThrowsDoesNotAffectTheNextReply() throws TimeoutException {
         NodeReply second = withPipeline(node -> {
             // WAIT delays the next two replies, so that they arrive in one chunk.
-            node.run(NodeRequests.of("WAIT", "1", "50"));
+            node.run(RedisRequest.of("WAIT", "1", "50"));
             node.run(List.of(echo("first"))).onComplete(first -> {
                 throw new IllegalStateException("on purpose");
             });
@@ -118,7 +118,7 @@ class PipelineIT {
         assertThatThrownBy(() -> withPipeline(node -> {
                     Promise<Void> closed = Promise.promise();
                     node.onClose(closed::complete);
-                    node.run(NodeRequests.of("SUBSCRIBE", "one", "two"));
+                    node.run(RedisRequest.of("SUBSCRIBE", "one", "two"));
                     return closed.future().compose(over -> node.run(echo("late")));
                 }))
                 .isInstanceOfSatisfying(
@@ -126,7 +126,7 @@ class PipelineIT {
     }
 
     private static RedisRequest echo(String word) {
-        return NodeRequests.of("ECHO", word);
+        return RedisRequest.of("ECHO", word);
     }
 
     private <T> T withPipeline(Function<Pipeline, Future<T>> action) throws TimeoutException {

@@ -7,6 +7,7 @@ import static io.slotkeeper.proptest.Generators.lists;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.agent.node.RedisRequest.ReplyLimit;
 import io.slotkeeper.proptest.Property;
 import io.slotkeeper.resp.RespWriter;
 import java.net.ProtocolException;

@@ -2,6 +2,7 @@ package io.slotkeeper.agent.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.process.CpuContention.RunQueue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

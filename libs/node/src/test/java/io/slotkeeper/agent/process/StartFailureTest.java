@@ -2,6 +2,7 @@ package io.slotkeeper.agent.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.process.StartFailureWatch.StartFailure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
