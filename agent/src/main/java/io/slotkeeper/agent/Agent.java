@@ -1,9 +1,7 @@
 package io.slotkeeper.agent;
 
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.bus.connection.MessageTransport;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -14,38 +12,23 @@ import java.util.Optional;
 public final class Agent {
     private final Vertx vertx;
     private final AgentVerticle verticle;
-    private final Promise<Dismissal> dismissed = Promise.promise();
+    private final Promise<AgentCommand.Dismiss> dismissed = Promise.promise();
     private volatile Optional<String> deployment = Optional.empty();
 
-    /** Creates an agent with its own Prometheus registry. */
+    /** Creates an agent that has its process to itself. */
     public Agent(Vertx vertx, MessageTransport transport, AgentOptions options) {
         this(vertx, transport, options, new AgentProcess(Optional.empty()));
     }
 
-    /** Creates an agent that shares its process with others. */
-    public Agent(Vertx vertx, MessageTransport transport, AgentOptions options, AgentProcess process) {
-        this(vertx, transport, options, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), process);
-    }
-
     /**
-     * Creates an agent without starting it.
+     * Creates an agent that shares its process with others, without starting it.
      *
      * @param vertx runs the agent; the caller closes it
      * @param transport the coordinator connections, which carry heartbeats, leases and commands
-     * @param registry receives the agent's meters; {@code /metrics} needs a {@link PrometheusMeterRegistry}
      */
-    public Agent(Vertx vertx, MessageTransport transport, AgentOptions options, MeterRegistry registry) {
-        this(vertx, transport, options, registry, new AgentProcess(Optional.empty()));
-    }
-
-    private Agent(
-            Vertx vertx,
-            MessageTransport transport,
-            AgentOptions options,
-            MeterRegistry registry,
-            AgentProcess process) {
+    public Agent(Vertx vertx, MessageTransport transport, AgentOptions options, AgentProcess process) {
         this.vertx = vertx;
-        this.verticle = new AgentVerticle(transport, options, registry, process, dismissed::tryComplete);
+        this.verticle = new AgentVerticle(transport, options, process, dismissed::tryComplete);
     }
 
     /** Returns the name of the agent for which the current thread works, if any. */
@@ -73,7 +56,7 @@ public final class Agent {
      * Returns a future that completes when the coordinator dismisses this agent. The process should then exit with an
      * exit code.
      */
-    public Future<Dismissal> dismissed() {
+    public Future<AgentCommand.Dismiss> dismissed() {
         return dismissed.future();
     }
 

@@ -1,12 +1,12 @@
 package io.slotkeeper.agent;
 
-import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.slotkeeper.agent.command.CommandDispatcher;
 import io.slotkeeper.agent.command.CommandExecutor;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.declare.InheritedSettings;
-import io.slotkeeper.agent.driver.DetectingDriver;
-import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.DriverSelector;
 import io.slotkeeper.agent.driver.ShardAddresses;
 import io.slotkeeper.agent.driver.cluster.ClusterDriver;
 import io.slotkeeper.agent.driver.standalone.StandaloneDriver;
@@ -31,8 +31,10 @@ import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.connection.MessageTransport;
+import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.AddressNames;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.GuardStatus;
@@ -43,25 +45,28 @@ import io.slotkeeper.core.protocol.ShardHosts;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /** Wires the components of an agent together and runs them on one event loop. */
 final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private static final int BUS_PORT_OFFSET = 10_000;
     private static final int MAX_PORT = 65_535;
+    private static final long CHECK_INTERVAL_MILLIS = 4 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
 
     private final MessageTransport transport;
     private final AgentOptions options;
-    private final MeterRegistry registry;
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final AgentProcess process;
-    private final Consumer<Dismissal> dismissed;
+    private final Consumer<AgentCommand.Dismiss> dismissed;
     private volatile AgentIdentity identity;
     private volatile NodeState lastState;
     private final ShardAddresses addresses = new ShardAddresses(HostNames.SYSTEM);
-    private MessageTransport.Registration shardHosts = () -> {};
-    private NodeDriver driver;
+    private DriverSelector driver;
     private NodeWatch node;
     private ClientConnection client;
     private ReplicationHistoryWatch data;
@@ -74,25 +79,26 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private InheritedSettings inherited;
     private SlotChannel channel;
     private LoadReporter load;
-    private Optional<CertificateRenewal> certificateRenewal = Optional.empty();
-    private Optional<PasswordRenewal> passwordRenewal = Optional.empty();
     private CommandExecutor executor;
     private LeaseGuard guard;
     private LostWritesSaver lostWrites;
     private ImportGate gate;
     private Optional<RoleHookRunner> roleHook = Optional.empty();
     private Optional<HealthServer> health = Optional.empty();
+    private CommandDispatcher dispatcher;
+
+    /** The periodic tasks and the subscriptions, which end before the components stop. */
+    private final List<MessageTransport.Registration> running = new ArrayList<>();
 
     AgentVerticle(
             MessageTransport transport,
             AgentOptions options,
-            MeterRegistry registry,
             AgentProcess process,
-            Consumer<Dismissal> dismissed) {
+            Consumer<AgentCommand.Dismiss> dismissed) {
         this.process = process;
         this.transport = transport;
         this.options = options;
-        this.registry = registry;
+
         this.dismissed = dismissed;
         this.identity = identity(UUID.randomUUID().toString(), options.group().isPresent() ? 0 : guessedBusPort());
     }
@@ -105,7 +111,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         metrics = new AgentMetrics(registry, () -> notReadyReason().isEmpty());
         BuildInfo.current().bindTo(registry);
         options.endpoints().identity().ifPresent(own -> own.registerMetrics(registry));
-        driver = new DetectingDriver(
+        driver = new DriverSelector(
                 vertx,
                 options,
                 settings,
@@ -127,9 +133,18 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         lostWrites = new LostWritesSaver(vertx, options, node, guard.decisions());
         metrics.trackLostWrites(lostWrites.records()::unreviewedWrites);
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
-        Reporter reporter = new Reporter(this::identity, node::state, this::guardStatus);
+
         heartbeats = new HeartbeatSender(
-                vertx, transport, driver, reporter, options, process, guard, acks, this::onHeartbeatSent);
+                vertx,
+                transport,
+                driver,
+                this::identity,
+                this::guardStatus,
+                options,
+                process,
+                guard,
+                acks,
+                this::onHeartbeatSent);
         // FUNCTION LOAD blocks while writes are paused, so it must not share the driver's connection.
         client = new ClientConnection(vertx, options);
         declared = new DeclaredReconciler(client, new SideConnection(vertx, options), options.credentials());
@@ -143,45 +158,63 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 this::identity,
                 declared,
                 new FailoverChecks(options, node, node.process(), () -> roleHook.flatMap(RoleHookRunner::failure)));
-        channel = new SlotChannel(vertx, transport, new SideConnection(vertx, options), options.name());
-        load = new LoadReporter(vertx, node, client, heartbeats::onLoad);
-        executor = new CommandExecutor(
+        channel = new SlotChannel(vertx, new SideConnection(vertx, options));
+        load = new LoadReporter(node, client, heartbeats::onLoad);
+        dispatcher = new CommandDispatcher(
                 vertx,
                 options,
                 driver,
                 settings,
-                new CommandExecutor.Dependencies(
-                        reporter,
-                        metrics,
-                        guard.decisions(),
-                        guard.stallGuard(),
-                        declared,
-                        inherited,
-                        lostWrites,
-                        conditions.bootGuard(),
-                        this::onCommand,
-                        dismissed));
-        certificateRenewal = options.tls().map(tls -> new CertificateRenewal(vertx, node, tls));
-        passwordRenewal = options.credentials().map(login -> new PasswordRenewal(vertx, node, settings, login));
+                guard,
+                conditions.bootGuard(),
+                declared,
+                inherited,
+                lostWrites,
+                dismissed);
+        executor = new CommandExecutor(
+                vertx,
+                options,
+                driver,
+                dispatcher,
+                guard.decisions(),
+                metrics,
+                heartbeats::nextReport,
+                this::onCommand);
         roleHook = options.roleHook().map(hook -> new RoleHookRunner(vertx, hook, options.name(), this::groupName));
         lastState = node.state();
         return startHealthServer()
                 .compose(served -> guard.start(transport, identity))
                 .compose(guarding -> options.group().isPresent() ? Future.<Void>succeededFuture() : gate.start())
                 .onFailure(_ -> guard.stop())
-                .onSuccess(listening -> {
-                    executor.start(transport, identity.commandAddress());
-                    shardHosts = transport.subscribe(
-                            AddressNames.hosts(options.name()), bytes -> addresses.onHosts(ShardHosts.decode(bytes)));
-                    node.start();
-                    heartbeats.start();
-                    conditions.start();
-                    inherited.start();
-                    load.start();
-                    channel.start();
-                    certificateRenewal.ifPresent(CertificateRenewal::start);
-                    passwordRenewal.ifPresent(PasswordRenewal::start);
-                });
+                .onSuccess(listening -> startWork(settings));
+    }
+
+    private void startWork(NodeSettings settings) {
+        running.add(transport.handleRequests(identity.commandAddress(), executor::receive));
+        running.add(transport.subscribe(
+                AddressNames.hosts(options.name()), bytes -> addresses.onHosts(ShardHosts.decode(bytes))));
+        running.add(transport.handleRequests(AddressNames.frames(options.name()), channel::publish));
+        node.start();
+        heartbeats.start();
+        every(CHECK_INTERVAL_MILLIS, conditions::check);
+        every(CHECK_INTERVAL_MILLIS, inherited::checkIfIdle);
+        every(LoadReporter.INTERVAL_MILLIS, load::collect);
+        if (options.outside().canChange()) {
+            every(
+                    CHECK_INTERVAL_MILLIS,
+                    () -> vertx.executeBlocking(Executors.callable(options.outside()::reload), false));
+        }
+        options.credentials()
+                .map(login -> new PasswordRenewal(vertx, node, settings, login))
+                .ifPresent(renewal -> every(CHECK_INTERVAL_MILLIS, renewal::checkPassword));
+        options.tls().map(tls -> new CertificateRenewal(vertx, node, tls)).ifPresent(renewal -> {
+            long timer = vertx.setPeriodic(CertificateRenewal.CHECK_INTERVAL_MILLIS, tick -> renewal.checkFiles());
+            running.add(() -> vertx.cancelTimer(timer));
+        });
+    }
+
+    private void every(long millis, Runnable task) {
+        running.add(PeriodicTimer.startAligned(vertx, millis, task)::stop);
     }
 
     @Override
@@ -192,22 +225,16 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     }
 
     private Future<Void> stopComponents() {
-        certificateRenewal.ifPresent(CertificateRenewal::stop);
-        passwordRenewal.ifPresent(PasswordRenewal::stop);
-        shardHosts.cancel();
+        running.forEach(MessageTransport.Registration::cancel);
         heartbeats.stop();
-
-        inherited.stop();
-        load.stop();
         client.close();
-        executor.stop();
         lostWrites.stop();
         // Closed first, because it would report the stopped components as a lost role.
         Future<Void> healthStopped = health.map(HealthServer::stop).orElse(Future.succeededFuture());
-        driver.stop();
+        driver.selected().stop();
         return guard.stop()
                 .eventually(conditions::stop)
-                .eventually(channel::stop)
+                .eventually(channel.node()::close)
                 .eventually(gate::stop)
                 .eventually(acks::stop)
                 .eventually(firstAck::stop)
@@ -283,7 +310,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     }
 
     private String groupName() {
-        return driver.groupReport().map(GroupReport::name).orElse("");
+        return driver.selected().groupReport().map(GroupReport::name).orElse("");
     }
 
     private GuardStatus guardStatus() {
@@ -296,7 +323,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
 
     Future<Void> restoreSettings() {
         Promise<Void> promise = Promise.promise();
-        context.runOnContext(now -> executor.restoreSettings().onComplete(promise));
+        context.runOnContext(now -> dispatcher.restoreSettings().onComplete(promise));
         return promise.future();
     }
 
@@ -306,14 +333,10 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         }
         return Access.open(vertx, options.endpoints().access()).compose(access -> {
             HealthServer server = new HealthServer(
-                    vertx, options.host(), access, this::notReadyReason, this::knownRole, this::scrape);
+                    vertx, options.host(), access, this::notReadyReason, this::knownRole, registry::scrape);
             health = Optional.of(server);
             return server.start(options.endpoints().healthPort());
         });
-    }
-
-    private String scrape() {
-        return registry instanceof PrometheusMeterRegistry prometheus ? prometheus.scrape() : "";
     }
 
     private Optional<String> notReadyReason() {
@@ -338,7 +361,9 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         if (driver.isStandalone()) {
             return 0;
         }
-        return driver.busPort() > 0 && options.announced().busPort() == 0 ? driver.busPort() : guessedBusPort();
+        int reported =
+                node.clusterNodes().map(nodes -> nodes.myself().busPort()).orElse(0);
+        return reported > 0 && options.announced().busPort() == 0 ? reported : guessedBusPort();
     }
 
     private int guessedBusPort() {

@@ -1,6 +1,6 @@
 package io.slotkeeper.agent;
 
-import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.DriverSelector;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ReplicaAckRequester;
@@ -12,13 +12,16 @@ import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.detect.HeartbeatPacer;
+import io.slotkeeper.core.detect.ObservationSpan;
 import io.slotkeeper.core.detect.SoleProcess;
 import io.slotkeeper.core.map.Address;
+import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -33,7 +36,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
@@ -43,15 +45,13 @@ import java.util.function.Supplier;
  * briefly for the reply. An extra heartbeat is sent immediately after any change that could affect a decision.
  */
 final class HeartbeatSender {
-    private static final long OUTSIDE_RELOAD_MILLIS = 4 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
 
     private final Vertx vertx;
     private final Heartbeats sender;
     private final AgentOptions options;
     private final AgentProcess process;
-    private final NodeDriver driver;
+    private final DriverSelector driver;
     private final NodeWatch node;
-    private final Reporter reporter;
     private final Runnable onSent;
     private Optional<NodeState> lastSentState = Optional.empty();
     private final HeartbeatPacer schedule;
@@ -59,7 +59,6 @@ final class HeartbeatSender {
     private final ReplicaAckRequester acks;
     private final StartFailureWatch startFailure;
     private Optional<PeriodicTimer> ticker = Optional.empty();
-    private Optional<PeriodicTimer> outsideReload = Optional.empty();
     private final SoleProcess soleProcess = new SoleProcess();
     private boolean stopped;
     private boolean announcedQuiet;
@@ -71,6 +70,10 @@ final class HeartbeatSender {
     private String shortfall = "";
     private Optional<ServerProcess> server = Optional.empty();
     private Optional<ServerCapabilities> capabilities = Optional.empty();
+    private final Supplier<AgentIdentity> identity;
+    private final Supplier<GuardStatus> guardStatus;
+    private final ObservationSpan observed = new ObservationSpan();
+    private long sequence;
 
     /**
      * Creates the sender without starting it.
@@ -81,8 +84,9 @@ final class HeartbeatSender {
     HeartbeatSender(
             Vertx vertx,
             MessageTransport transport,
-            NodeDriver driver,
-            Reporter reporter,
+            DriverSelector driver,
+            Supplier<AgentIdentity> identity,
+            Supplier<GuardStatus> guardStatus,
             AgentOptions options,
             AgentProcess process,
             LeaseGuard guard,
@@ -94,7 +98,8 @@ final class HeartbeatSender {
         this.process = process;
         this.driver = driver;
         this.node = driver.node();
-        this.reporter = reporter;
+        this.identity = identity;
+        this.guardStatus = guardStatus;
         this.schedule = new HeartbeatPacer(options.timing().heartbeat().toMillis());
         this.guard = guard;
         this.acks = acks;
@@ -109,12 +114,6 @@ final class HeartbeatSender {
                         shortestIntervalMillis(),
                         schedule.intervalMillis(guard.decisions().timing(), System.nanoTime())),
                 this::probeAndSend));
-        if (options.outside().canChange()) {
-            outsideReload = Optional.of(PeriodicTimer.startAligned(
-                    vertx,
-                    OUTSIDE_RELOAD_MILLIS,
-                    () -> vertx.executeBlocking(Executors.callable(options.outside()::reload), false)));
-        }
     }
 
     /** On a host with many servers, the faster heartbeats after a change would slow down the reaction to it. */
@@ -125,7 +124,6 @@ final class HeartbeatSender {
     void stop() {
         stopped = true;
         ticker.ifPresent(PeriodicTimer::stop);
-        outsideReload.ifPresent(PeriodicTimer::stop);
     }
 
     /** Sends a heartbeat if the node's state has changed significantly since the last heartbeat. */
@@ -176,11 +174,10 @@ final class HeartbeatSender {
     }
 
     private boolean mayOmitHeartbeat() {
-        Optional<LeaseTiming> lease = Optional.of(guard.decisions())
-                .filter(_ -> node.isPrimary())
-                .filter(NodeGuard::enforcesLease)
-                .map(NodeGuard::timing);
-        return !guard.decisions().hasTimerExpired()
+        NodeGuard decisions = guard.decisions();
+        Optional<LeaseTiming> lease =
+                node.isPrimary() && decisions.enforcesLease() ? Optional.of(decisions.timing()) : Optional.empty();
+        return !decisions.hasTimerExpired()
                 && !node.is(acks::needsAcks)
                 && schedule.mayOmit(process.quietMillis(options.name()), lease, System.nanoTime());
     }
@@ -206,6 +203,23 @@ final class HeartbeatSender {
         });
     }
 
+    /** Returns a report of the current state, with the next sequence number. */
+    AgentReport nextReport() {
+        NodeState state = node.state();
+        long now = System.nanoTime();
+        long observedMicros = observed.onReport(now);
+        return new AgentReport(
+                identity.get(),
+                ++sequence,
+                now,
+                state.process(),
+                Math.min(state.downMicros(), observedMicros),
+                Math.min(state.silentMicros(), observedMicros),
+                state.problem(),
+                guardStatus.get(),
+                state.nodeState());
+    }
+
     /** Sends a heartbeat now. */
     void report() {
         if (stopped) {
@@ -214,7 +228,7 @@ final class HeartbeatSender {
         NodeState state = node.state();
         lastSentState = Optional.of(state);
         sentApplyErrors = node.applyErrors();
-        AgentReport report = reporter.report();
+        AgentReport report = nextReport();
         schedule.onReportSent(report);
         soleProcess.onReport(report);
         sender.send(new Heartbeat(
@@ -226,7 +240,7 @@ final class HeartbeatSender {
                 outsideReport(),
                 load,
                 capabilities(report),
-                driver.groupReport()));
+                driver.selected().groupReport()));
         load = Optional.empty();
         announcedQuiet = condition.filter(NodeCondition::isQuiet).isPresent();
         process.onHeartbeatSent();
@@ -245,7 +259,7 @@ final class HeartbeatSender {
                         .withReplication(options.priority().orElse(facts.priority()), facts.acknowledgingReplicas())
                         .withStream(facts.responsiveReplicas(), facts.applyErrors())
                         .withSyncRequested(facts.syncRequested()))
-                .map(facts -> driver.needsPrimaryAddress() ? facts.withPrimaryAddressNeeded() : facts)
+                .map(facts -> driver.selected().needsPrimaryAddress() ? facts.withPrimaryAddressNeeded() : facts)
                 .map(facts -> facts.withShardSettings(shardSettings, shortfall))
                 .map(soleProcess::addTo)
                 .map(guard.decisions()::addTimers)

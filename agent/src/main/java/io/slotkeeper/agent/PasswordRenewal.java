@@ -7,11 +7,9 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ReplicationLogin;
 import io.slotkeeper.agent.node.Secret;
-import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +22,6 @@ import org.slf4j.LoggerFactory;
  */
 final class PasswordRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordRenewal.class);
-    private static final long CHECK_INTERVAL_MILLIS = 4 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
 
     private final Vertx vertx;
     private final NodeWatch node;
@@ -32,7 +29,6 @@ final class PasswordRenewal {
     private final Credentials credentials;
     private boolean checking;
     private String lastFailure = "";
-    private Optional<PeriodicTimer> ticker = Optional.empty();
 
     PasswordRenewal(Vertx vertx, NodeWatch node, NodeSettings settings, Credentials credentials) {
         this.vertx = vertx;
@@ -41,15 +37,7 @@ final class PasswordRenewal {
         this.credentials = credentials;
     }
 
-    void start() {
-        ticker = Optional.of(PeriodicTimer.startAligned(vertx, CHECK_INTERVAL_MILLIS, this::checkPassword));
-    }
-
-    void stop() {
-        ticker.ifPresent(PeriodicTimer::stop);
-    }
-
-    private void checkPassword() {
+    void checkPassword() {
         if (checking) {
             return;
         }

@@ -1,33 +1,32 @@
 package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.Dismissal;
+import io.slotkeeper.agent.boot.BootGuardKeeper;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
-import io.slotkeeper.agent.driver.Handlers;
-import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.declare.InheritedSettings;
+import io.slotkeeper.agent.driver.DriverSelector;
 import io.slotkeeper.agent.driver.PeerConnections;
+import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.lostwrites.LostWritesSaver;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CommandType;
-import io.slotkeeper.core.protocol.SyncGuard;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Dispatches commands to the handlers that all drivers share and those that the node's driver adds. */
-final class CommandDispatcher implements NodeDriver.Registry {
+/** Passes each command to its handler. The node's driver handles the commands that exist in only one mode. */
+public final class CommandDispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(CommandDispatcher.class);
 
     /**
@@ -52,117 +51,88 @@ final class CommandDispatcher implements NodeDriver.Registry {
             CommandType.LIFT_BAR,
             CommandType.DELAY_SYNCS);
 
-    private final Handlers handlers = new Handlers();
-
-    private final ConfigureHandler configure;
+    private final DriverSelector driver;
+    private final DeclaredReconciler declared;
+    private final InheritedSettings inherited;
     private final LostWritesSaver lostWrites;
+    private final Consumer<AgentCommand.Dismiss> dismissed;
+    private final WritePause pause;
+    private final WriteFence fence;
+    private final SettingsCommands settingsCommands;
+    private final PromoteHandler promote;
+    private final ProcessCommands process;
+    private final ReplicaBarHandler bar;
+    private final TimerHandlers timers;
+    private final CommandHandler ofMode;
 
-    CommandDispatcher(
+    public CommandDispatcher(
             Vertx vertx,
             AgentOptions options,
-            NodeDriver driver,
+            DriverSelector driver,
             NodeSettings settings,
-            CommandExecutor.Dependencies dependencies) {
+            LeaseGuard guard,
+            BootGuardKeeper bootGuard,
+            DeclaredReconciler declared,
+            InheritedSettings inherited,
+            LostWritesSaver lostWrites,
+            Consumer<AgentCommand.Dismiss> dismissed) {
+        this.driver = driver;
+        this.declared = declared;
+        this.inherited = inherited;
+        this.lostWrites = lostWrites;
+        this.dismissed = dismissed;
         NodeWatch node = driver.node();
-        NodeGuard nodeGuard = dependencies.nodeGuard();
-        ReplicationPoller polling = new ReplicationPoller(vertx, node);
-        WritePause pause = new WritePause(node, polling, nodeGuard.pauses());
-        WriteFence fence = new WriteFence(driver, settings, nodeGuard);
-        configure = new ConfigureHandler(node, settings, options.credentials(), driver::usesSetting);
-        on(
-                CommandType.CONFIGURE,
-                AgentCommand.Configure.class,
-                (command, validity) ->
-                        dependencies.bootGuard().manage().compose(guarded -> configure.handle(command, validity)));
-        on(CommandType.DISCONNECT_CLIENTS, AgentCommand.DisconnectClients.class, new DisconnectClientsHandler(node));
-        PromoteHandler promote = new PromoteHandler(vertx, node, driver.promotion(), nodeGuard);
-        on(CommandType.PROMOTE, AgentCommand.Promote.class, promote);
-        on(CommandType.STOP_SCRIPT, AgentCommand.StopScript.class, new StopScriptHandler(node));
-        ReplicaBarHandler bar = new ReplicaBarHandler(vertx, node, new SideConnection(vertx, options));
-        on(CommandType.BAR_REPLICAS, AgentCommand.BarReplicas.class, bar::bar);
-        on(CommandType.LIFT_BAR, AgentCommand.LiftBar.class, bar::lift);
-        on(CommandType.PAUSE_WRITES, AgentCommand.PauseWrites.class, pause::pauseForSwitchover);
-        on(CommandType.RESUME_WRITES, AgentCommand.ResumeWrites.class, pause::resume);
-        lostWrites = dependencies.lostWrites();
-        on(
-                CommandType.FENCE,
-                AgentCommand.Fence.class,
-                (command, validity) -> fence.fence(command, validity)
-                        .compose(outcome -> driver.isStandalone()
-                                ? Future.succeededFuture(outcome)
-                                : lostWrites.awaitCapture().map(outcome)));
-        on(CommandType.UNFENCE, AgentCommand.Unfence.class, fence::unfence);
-        on(CommandType.REQUIRE_REPLICAS, AgentCommand.RequireReplicas.class, fence::requireReplicas);
-        on(
-                CommandType.ALLOW_SYNC,
-                AgentCommand.AllowSync.class,
-                (command, validity) -> allowSync(node, nodeGuard.mayAllowSync(validity.guard())));
-        on(CommandType.REPORT, AgentCommand.Report.class, new ReportHandler(vertx, node, promote.takeovers()));
-        on(
-                CommandType.DISMISS,
-                AgentCommand.Dismiss.class,
-                (command, validity) -> dismiss(command, dependencies.dismissed()));
-        on(
-                CommandType.KILL_NODE,
-                AgentCommand.KillNode.class,
-                new KillNodeHandler(node, nodeGuard, dependencies.stallGuard()));
-        TimerHandlers timers = new TimerHandlers(nodeGuard.timer(), new PeerConnections(vertx, options));
-        on(CommandType.HOLD_TIMER, AgentCommand.HoldTimer.class, timers::hold);
-        on(CommandType.EXPIRE_TIMER, AgentCommand.ExpireTimer.class, timers::expire);
-        on(CommandType.RESUME_PRIMARY, AgentCommand.ResumePrimary.class, timers::resumePrimary);
-        DeclaredReconciler declared = dependencies.declared();
-        ReleaseHandler release = new ReleaseHandler(node, settings, nodeGuard, configure, dependencies.bootGuard());
-        on(CommandType.RELEASE, AgentCommand.Release.class, (command, validity) -> {
-            declared.clear();
-            // The pause of a standalone server does not expire, and nothing would end it after the release.
-            return driver.isStandalone() && !node.state().mayBeDown()
-                    ? pause.resume(new AgentCommand.ResumeWrites(false), validity)
-                            .compose(resumed -> release.handle(command, validity))
-                    : release.handle(command, validity);
-        });
-        on(
-                CommandType.DECLARE,
-                AgentCommand.Declare.class,
-                (command, validity) -> declared.apply(command.declared(), command.trial())
-                        .map(refused -> refused.isEmpty() ? Outcome.DONE : Outcome.failed(refused)));
-        on(
-                CommandType.INHERIT,
-                AgentCommand.Inherit.class,
-                (command, validity) -> dependencies.inherited().handle(command));
-        on(
-                CommandType.DISCLOSE,
-                AgentCommand.ReadLocalConfig.class,
-                (command, validity) -> declared.queries().disclose());
-        on(
-                CommandType.CHECK_USER,
-                AgentCommand.CheckUser.class,
-                (command, validity) -> declared.queries().check(command));
-        on(
-                CommandType.DRILL,
-                AgentCommand.Drill.class,
-                new DrillHandler(vertx, options.name(), options.drills(), node));
-        on(
-                CommandType.SETTLE_LOST_WRITES,
-                AgentCommand.SettleLostWrites.class,
-                (command, validity) ->
-                        Future.succeededFuture(lostWrites.settle(command).markFresh()));
-        on(
-                CommandType.ACCESS_LOST_WRITES,
-                AgentCommand.AccessLostWrites.class,
-                (command, validity) -> lostWrites.records().access(command));
-        on(
-                CommandType.DELAY_SYNCS,
-                AgentCommand.DelaySyncs.class,
-                (command, validity) -> delaySyncs(node, command.delayed()));
-        driver.addHandlers(this, pause, fence::bypass);
+        NodeGuard nodeGuard = guard.decisions();
+        pause = new WritePause(node, new ReplicationPoller(vertx, node), nodeGuard.pauses());
+        fence = new WriteFence(driver, settings, nodeGuard);
+        settingsCommands = new SettingsCommands(driver, settings, options.credentials(), nodeGuard, bootGuard);
+        promote = new PromoteHandler(vertx, node, () -> driver.selected().promotion(), nodeGuard);
+        process = new ProcessCommands(vertx, options, node, guard);
+        bar = new ReplicaBarHandler(vertx, node, new SideConnection(vertx, options));
+        timers = new TimerHandlers(nodeGuard.timer(), new PeerConnections(vertx, options));
+        ofMode = driver.newHandler(pause, fence::bypass);
     }
 
     /** Executes a command. */
     Future<Outcome> handle(AgentCommand command, Validity validity) {
-        return lostWrites
-                .before(command)
-                .compose(ready -> handlers.handle(
-                        command, validity, () -> "the mode of this node does not support " + command.type()));
+        return lostWrites.before(command).compose(ready -> dispatch(command, validity));
+    }
+
+    /** A pattern switch is avoided, because linking it would delay the first command, which is often a promotion. */
+    private Future<Outcome> dispatch(AgentCommand command, Validity validity) {
+        return switch (command.type()) {
+            case PROMOTE -> promote.handle((AgentCommand.Promote) command, validity);
+            case REPORT -> promote.report();
+            case PAUSE_WRITES -> pause.pauseForSwitchover((AgentCommand.PauseWrites) command, validity);
+            case RESUME_WRITES -> pause.resume((AgentCommand.ResumeWrites) command, validity);
+            case FENCE -> fence.fence(validity).compose(this::awaitLostWrites);
+            case UNFENCE -> fence.unfence(validity);
+            case REQUIRE_REPLICAS -> fence.requireReplicas((AgentCommand.RequireReplicas) command);
+            case HOLD_TIMER -> timers.hold((AgentCommand.HoldTimer) command, validity);
+            case EXPIRE_TIMER -> timers.expire((AgentCommand.ExpireTimer) command, validity);
+            case RESUME_PRIMARY -> timers.resumePrimary((AgentCommand.ResumePrimary) command, validity);
+            case BAR_REPLICAS -> bar.bar();
+            case LIFT_BAR -> bar.lift();
+            case DISCONNECT_CLIENTS -> new DisconnectClientsHandler(driver.node()).handle();
+            case KILL_NODE -> process.kill((AgentCommand.KillNode) command, validity);
+            case STOP_SCRIPT -> process.stopScript();
+            case DRILL -> process.drill((AgentCommand.Drill) command);
+            case CONFIGURE -> settingsCommands.configure((AgentCommand.Configure) command);
+            case ALLOW_SYNC -> settingsCommands.allowSync(validity);
+            case DELAY_SYNCS -> settingsCommands.delaySyncs(((AgentCommand.DelaySyncs) command).delayed());
+            case RELEASE -> release((AgentCommand.Release) command, validity);
+            case DECLARE -> declared.handle((AgentCommand.Declare) command);
+            case DISCLOSE -> declared.queries().disclose();
+            case CHECK_USER -> declared.queries().check((AgentCommand.CheckUser) command);
+            case INHERIT -> inherited.handle((AgentCommand.Inherit) command);
+            case SETTLE_LOST_WRITES ->
+                Future.succeededFuture(lostWrites
+                        .settle((AgentCommand.SettleLostWrites) command)
+                        .markFresh());
+            case ACCESS_LOST_WRITES -> lostWrites.records().access((AgentCommand.AccessLostWrites) command);
+            case DISMISS -> dismiss((AgentCommand.Dismiss) command);
+            default -> ofMode.handle(command, validity);
+        };
     }
 
     /** Returns whether the command must wait until all earlier multi-step commands have completed. */
@@ -170,40 +140,33 @@ final class CommandDispatcher implements NodeDriver.Registry {
         return SERIALIZED.contains(command.type());
     }
 
-    /** Restores the node's original settings. */
-    Future<Outcome> restoreSettings() {
-        return configure.restore();
+    /** Restores the node's original settings. Fails with the node's error if it rejects a setting. */
+    public Future<Void> restoreSettings() {
+        return settingsCommands
+                .restore()
+                .compose(outcome -> outcome.result() == Result.DONE
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(outcome.text()));
     }
 
-    @Override
-    public <O extends AgentCommand> void on(CommandType type, Class<O> kind, CommandHandler<O> handler) {
-        handlers.on(type, kind, handler);
+    private Future<Outcome> awaitLostWrites(Outcome fenced) {
+        return driver.isStandalone()
+                ? Future.succeededFuture(fenced)
+                : lostWrites.awaitCapture().map(fenced);
     }
 
-    private static Future<Outcome> allowSync(NodeWatch node, boolean isSameProcess) {
-        if (!isSameProcess) {
-            return Future.succeededFuture(Outcome.failed("the node may have restarted since its data was compared"));
-        }
-        return node.runAndRefresh(List.of(RedisRequest.configSet(SyncGuard.SETTING, SyncGuard.OPEN.value())))
-                .map(replies -> Outcome.ofReplies(replies).markFresh());
+    private Future<Outcome> release(AgentCommand.Release command, Validity validity) {
+        declared.clear();
+        // The pause of a standalone server does not expire, and nothing would end it after the release.
+        return driver.isStandalone() && !driver.node().state().mayBeDown()
+                ? pause.resume(new AgentCommand.ResumeWrites(false), validity)
+                        .compose(resumed -> settingsCommands.release(command, validity))
+                : settingsCommands.release(command, validity);
     }
 
-    private static Future<Outcome> delaySyncs(NodeWatch node, boolean delayed) {
-        return node.run(List.of(RedisRequest.configGet(SyncGuard.SETTING), RedisRequest.configGet("appendonly")))
-                .compose(replies -> {
-                    boolean open = SyncGuard.parse(replies.get(0).element(1).text()) == SyncGuard.OPEN;
-                    if (!open || (delayed && !replies.get(1).fields().containsValue("yes"))) {
-                        return Future.succeededFuture(Outcome.DONE);
-                    }
-                    String delay = delayed ? Integer.toString(AgentCommand.DelaySyncs.SECONDS) : SyncGuard.OPEN.value();
-                    return node.run(List.of(RedisRequest.configSet(SyncGuard.SETTING, delay)))
-                            .map(Outcome::ofReplies);
-                });
-    }
-
-    private static Future<Outcome> dismiss(AgentCommand.Dismiss command, Consumer<Dismissal> dismissed) {
+    private Future<Outcome> dismiss(AgentCommand.Dismiss command) {
         LOG.error("The coordinator has rejected this agent ({}): {}", command.code(), command.text());
-        dismissed.accept(new Dismissal(command.code(), command.text()));
+        dismissed.accept(command);
         return Future.succeededFuture(Outcome.DONE);
     }
 }

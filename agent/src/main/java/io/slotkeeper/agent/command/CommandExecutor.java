@@ -1,26 +1,18 @@
 package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.Dismissal;
-import io.slotkeeper.agent.Reporter;
-import io.slotkeeper.agent.boot.BootGuardKeeper;
-import io.slotkeeper.agent.declare.DeclaredReconciler;
-import io.slotkeeper.agent.declare.InheritedSettings;
-import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.DriverSelector;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.health.AgentMetrics;
-import io.slotkeeper.agent.lostwrites.LostWritesSaver;
 import io.slotkeeper.agent.node.NodeLostException;
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.StallGuard;
-import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandGuard;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.CommandReply;
@@ -39,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,52 +55,40 @@ public final class CommandExecutor {
 
     private final Vertx vertx;
     private final AgentOptions options;
-    private final NodeDriver driver;
+    private final DriverSelector driver;
     private final NodeWatch node;
-    private final Reporter reporter;
+    private final Supplier<AgentReport> reporter;
     private final AgentMetrics metrics;
     private final CommandDispatcher dispatcher;
     private final NodeGuard nodeGuard;
     private final Consumer<GuardedCommand> commandListener;
     private final CommandGuard guard;
     private Future<?> lastSerialized = Future.succeededFuture();
-    private Optional<MessageTransport.Registration> registration = Optional.empty();
     private final Set<NodeRole> warmedUpRoles = EnumSet.noneOf(NodeRole.class);
 
     /**
-     * The executor's dependencies other than the node.
-     *
+     * @param reporter supplies the node report of a reply
      * @param commandListener receives every command just before it is executed
      */
-    public record Dependencies(
-            Reporter reporter,
-            AgentMetrics metrics,
-            NodeGuard nodeGuard,
-            StallGuard stallGuard,
-            DeclaredReconciler declared,
-            InheritedSettings inherited,
-            LostWritesSaver lostWrites,
-            BootGuardKeeper bootGuard,
-            Consumer<GuardedCommand> commandListener,
-            Consumer<Dismissal> dismissed) {}
-
     public CommandExecutor(
-            Vertx vertx, AgentOptions options, NodeDriver driver, NodeSettings settings, Dependencies dependencies) {
+            Vertx vertx,
+            AgentOptions options,
+            DriverSelector driver,
+            CommandDispatcher dispatcher,
+            NodeGuard nodeGuard,
+            AgentMetrics metrics,
+            Supplier<AgentReport> reporter,
+            Consumer<GuardedCommand> commandListener) {
         this.vertx = vertx;
         this.options = options;
         this.driver = driver;
         this.node = driver.node();
-        this.guard = new CommandGuard(() -> driver.node().state().nodeState());
-        this.reporter = dependencies.reporter();
-        this.metrics = dependencies.metrics();
-        this.nodeGuard = dependencies.nodeGuard();
-        this.commandListener = dependencies.commandListener();
-        this.dispatcher = new CommandDispatcher(vertx, options, driver, settings, dependencies);
-    }
-
-    /** Starts accepting commands at the given address. */
-    public void start(MessageTransport transport, String address) {
-        registration = Optional.of(transport.handleRequests(address, this::receive));
+        this.guard = new CommandGuard(node::view);
+        this.dispatcher = dispatcher;
+        this.nodeGuard = nodeGuard;
+        this.metrics = metrics;
+        this.reporter = reporter;
+        this.commandListener = commandListener;
     }
 
     /**
@@ -120,25 +101,12 @@ public final class CommandExecutor {
         if (state.process() == ProcessState.UP
                 && state.nodeState().isPresent()
                 && warmedUpRoles.add(state.nodeState().get().role())) {
-            vertx.setTimer(DEFERRED_WORK_MILLIS, timerId -> new PromotionWarmUp(vertx, node, driver).run());
+            vertx.setTimer(DEFERRED_WORK_MILLIS, timerId -> new PromotionWarmUp(vertx, node, driver.selected()).run());
         }
     }
 
-    /** Stops accepting commands. */
-    public void stop() {
-        registration.ifPresent(MessageTransport.Registration::cancel);
-    }
-
-    /** Restores the node's original settings. Fails with the node's error if it rejects a setting. */
-    public Future<Void> restoreSettings() {
-        return dispatcher
-                .restoreSettings()
-                .compose(outcome -> outcome.result() == Result.DONE
-                        ? Future.succeededFuture()
-                        : Future.failedFuture(outcome.text()));
-    }
-
-    private Future<byte[]> receive(byte[] message) {
+    /** Executes an encoded command, and returns the encoded reply. */
+    public Future<byte[]> receive(byte[] message) {
         GuardedCommand command;
         try {
             command = GuardedCommand.decode(message);
@@ -235,7 +203,7 @@ public final class CommandExecutor {
                 outcome.offset(),
                 micros,
                 outcome.stats(),
-                reporter.report());
+                reporter.get());
     }
 
     private void recordOutcome(GuardedCommand command, Outcome outcome, long micros) {

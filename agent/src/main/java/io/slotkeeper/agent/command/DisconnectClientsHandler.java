@@ -1,33 +1,21 @@
 package io.slotkeeper.agent.command;
 
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.OrdinaryClients;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.vertx.core.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Closes the ordinary client connections of a former primary. */
-final class DisconnectClientsHandler implements CommandHandler<AgentCommand.DisconnectClients> {
+record DisconnectClientsHandler(WatchedNode node) {
     private static final Logger LOG = LoggerFactory.getLogger(DisconnectClientsHandler.class);
 
-    private final WatchedNode node;
-    private final OrdinaryClients clients;
-
-    DisconnectClientsHandler(WatchedNode node) {
-        this.node = node;
-        this.clients = new OrdinaryClients(node);
-    }
-
-    @Override
-    public Future<Outcome> handle(AgentCommand.DisconnectClients command, Validity validity) {
+    Future<Outcome> handle() {
         return node.refresh()
-                .compose(read -> clients.closeWhile(this::isDemoted))
+                .compose(read -> OrdinaryClients.closeWhile(node, this::isDemoted))
                 .compose(result -> closeSubscribers().map(result))
                 .map(DisconnectClientsHandler::outcome);
     }

@@ -2,7 +2,6 @@ package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.driver.PendingTakeovers;
 import io.slotkeeper.agent.driver.Promotion;
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
@@ -14,40 +13,44 @@ import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Makes the node the primary of its shard. Waits until the node has read the replication stream, checks the deadline
  * and the peer leases that the agent has granted, and delegates the role change to the driver's {@link Promotion}.
  */
-final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
+final class PromoteHandler {
     private static final long MAX_WAIT_NANOS = 5_000_000_000L;
+    private static final long REPORT_WAIT_MILLIS = 1000;
+    private static final Outcome OUTDATED = Outcome.DONE_FRESH.withStats(Map.of(AgentCommand.Report.OUTDATED, 1L));
 
     private final WatchedNode node;
-    private final Promotion promotion;
+    private final Supplier<Promotion> promotion;
     private final ReplicationPoller poller;
     private final PromotionGuard promotionGuard;
     private final PendingTakeovers takeovers = new PendingTakeovers();
 
-    PromoteHandler(Vertx vertx, WatchedNode node, Promotion promotion, PromotionGuard promotionGuard) {
+    private final Vertx vertx;
+
+    PromoteHandler(Vertx vertx, WatchedNode node, Supplier<Promotion> promotion, PromotionGuard promotionGuard) {
+        this.vertx = vertx;
         this.node = node;
         this.promotion = promotion;
         this.poller = new ReplicationPoller(vertx, node);
         this.promotionGuard = promotionGuard;
     }
 
-    @Override
-    public Future<Outcome> handle(AgentCommand.Promote command, Validity validity) {
+    Future<Outcome> handle(AgentCommand.Promote command, Validity validity) {
         return promotion
+                .get()
                 .prepare(command)
                 .compose(obstacle -> obstacle.isEmpty()
                         ? promote(command, validity)
                         : Future.succeededFuture(Outcome.failed(obstacle.get())));
-    }
-
-    PendingTakeovers takeovers() {
-        return takeovers;
     }
 
     private Future<Outcome> promote(AgentCommand.Promote command, Validity validity) {
@@ -133,13 +136,13 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
         if (leaseConflict.isPresent()) {
             return refusedForPeerLease(leaseConflict.get());
         }
-        Optional<String> obstacle =
-                CommandChecks.checkProcess(command, node.freshView()).or(() -> promotion.obstacle(command));
+        Optional<String> obstacle = CommandChecks.checkProcess(command, node.freshView())
+                .or(() -> promotion.get().obstacle(command));
         if (obstacle.isPresent()) {
             return Future.succeededFuture(Outcome.failed(obstacle.get()));
         }
         promotionGuard.onPromoting(command, validity.guard());
-        return promotion.execute(command, takeovers, () -> maySendAgain(command, validity));
+        return promotion.get().execute(command, takeovers, () -> maySendAgain(command, validity));
     }
 
     private boolean maySendAgain(AgentCommand.Promote command, Validity validity) {
@@ -158,5 +161,36 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
 
     private static boolean hasReceived(InfoReply info, AgentCommand.Promote command) {
         return CommandChecks.hasReceived(command, info.text("master_replid"), info.linkUp(), info.offset());
+    }
+
+    /**
+     * Probes the node and replies with its state. If the node is blocked, the reply marks the state as outdated. The leader
+     * treats such a reply as proof that the node has not been promoted, so it is never sent while a takeover may be pending
+     * at the node.
+     */
+    Future<Outcome> report() {
+        Promise<Outcome> outcome = Promise.promise();
+        long timer = vertx.setTimer(REPORT_WAIT_MILLIS, blocked -> {
+            // Without a view, the agent cannot rule out a takeover sent by an earlier agent process.
+            if (node.view().isPresent() && !takeovers.isAnyUnresolved()) {
+                outcome.tryComplete(OUTDATED);
+            }
+        });
+        node.refresh()
+                .onComplete(done -> vertx.cancelTimer(timer))
+                .onSuccess(read -> outcome.tryComplete(outcomeOfReport()))
+                .onFailure(outcome::tryFail);
+        return outcome.future();
+    }
+
+    private Outcome outcomeOfReport() {
+        if (node.isViewFresh()) {
+            takeovers.onFreshView();
+            return Outcome.DONE_FRESH;
+        }
+        return takeovers.isAnyUnresolved()
+                ? Outcome.unknown("the node is busy and may already have been promoted")
+                        .markFresh()
+                : OUTDATED;
     }
 }

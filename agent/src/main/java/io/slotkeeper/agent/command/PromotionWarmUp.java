@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
@@ -43,7 +44,8 @@ final class PromotionWarmUp {
 
     PromotionWarmUp(Vertx vertx, WatchedNode node, NodeDriver driver) {
         WatchedNode harmless = new DryRunNode(node);
-        this.handler = new PromoteHandler(vertx, harmless, driver.warmUpPromotion(harmless), new DryRunGuard());
+        Promotion promotion = driver.warmUpPromotion(harmless);
+        this.handler = new PromoteHandler(vertx, harmless, () -> promotion, new DryRunGuard());
     }
 
     /**

@@ -2,7 +2,6 @@ package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Retry;
-import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
@@ -60,7 +59,7 @@ final class ReplicaBarHandler {
         this.writer = writer;
     }
 
-    Future<Outcome> bar(AgentCommand.BarReplicas command, Validity validity) {
+    Future<Outcome> bar() {
         return node.refresh().compose(read -> {
             if (node.freshView()
                     .filter(state -> state.role() == NodeRole.PRIMARY && !state.fullSyncBlocked() && !state.fenced())
@@ -164,12 +163,12 @@ final class ReplicaBarHandler {
     }
 
     /** The guard stays closed until the agent finds that the node may serve full syncs. */
-    Future<Outcome> lift(AgentCommand.LiftBar command, Validity validity) {
+    Future<Outcome> lift() {
         return node.refresh()
                 .compose(read -> node.freshView()
                                 .filter(state -> state.syncGuard() == SyncGuard.BARRED)
                                 .isEmpty()
-                        ? Future.succeededFuture(Outcome.DONE.markFresh())
+                        ? Future.succeededFuture(Outcome.DONE_FRESH)
                         : node.runAndRefresh(
                                         List.of(RedisRequest.configSet(SyncGuard.SETTING, SyncGuard.FENCED.value())))
                                 .map(replies -> Outcome.ofReplies(replies).markFresh()));

@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.command;
 
-import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.DriverSelector;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeReply;
@@ -21,12 +21,12 @@ import java.util.Optional;
  * the previous value, so an agent can restore that value even after a restart.
  */
 final class WriteFence {
-    private final NodeDriver driver;
+    private final DriverSelector driver;
     private final NodeWatch node;
     private final NodeSettings settings;
     private final NodeGuard nodeGuard;
 
-    WriteFence(NodeDriver driver, NodeSettings settings, NodeGuard nodeGuard) {
+    WriteFence(DriverSelector driver, NodeSettings settings, NodeGuard nodeGuard) {
         this.driver = driver;
         this.node = driver.node();
         this.settings = settings;
@@ -34,7 +34,7 @@ final class WriteFence {
     }
 
     /** Fences the node by requiring more replicas for every write than exist. */
-    Future<Outcome> fence(AgentCommand.Fence command, Validity validity) {
+    Future<Outcome> fence(Validity validity) {
         nodeGuard.onFenceCommand(validity.epoch());
         String fenceValue = settings.fencedValue();
         List<RedisRequest> requests = new ArrayList<>(List.of(RedisRequest.configGet(NodeSettings.MIN_REPLICAS)));
@@ -62,7 +62,7 @@ final class WriteFence {
      * Restores the value from before the fence. Fails while the node may not accept writes, because it needs a lease
      * first.
      */
-    Future<Outcome> unfence(AgentCommand.Unfence command, Validity validity) {
+    Future<Outcome> unfence(Validity validity) {
         Optional<String> refusal = nodeGuard.tryUnfence(validity.epoch());
         if (refusal.isPresent()) {
             return Future.succeededFuture(Outcome.failed(refusal.get()));
@@ -75,7 +75,7 @@ final class WriteFence {
      * Sets the number of replicas that a write needs. On a fenced node, the number is encoded in the fence, which stays
      * in effect.
      */
-    Future<Outcome> requireReplicas(AgentCommand.RequireReplicas command, Validity validity) {
+    Future<Outcome> requireReplicas(AgentCommand.RequireReplicas command) {
         if (nodeGuard.mayHaveRestarted()) {
             return Future.succeededFuture(Outcome.failed(CommandChecks.NOT_SERVING));
         }

@@ -7,6 +7,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
+import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -44,7 +45,7 @@ public final class ManualMigrationCleaner {
      * holds keys in them or does not reply.
      */
     public Future<Void> clearSlotStates(SlotSet slots) {
-        return node.run(RedisRequest.of("CLUSTER", "NODES")).compose(reply -> {
+        return node.run(SlotRequests.CLUSTER_NODES).compose(reply -> {
             ClusterNodesReply nodes = ClusterNodesReply.parse(reply.text());
             List<OpenSlotGroup> open = nodes.myself().openSlots().stream()
                     .filter(group -> group.direction() == Direction.MIGRATING)

@@ -8,6 +8,7 @@ import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
+import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.resp.RespWriter;
@@ -120,7 +121,7 @@ public final class MigrationTarget {
      * only on a TLS connection.
      */
     private Future<NodeReply> clusterNodes() {
-        RedisRequest nodes = RedisRequest.of("CLUSTER", "NODES");
+        RedisRequest nodes = SlotRequests.CLUSTER_NODES;
         if (options.tls().isEmpty() || !options.redis().isUnix()) {
             return source.run(nodes);
         }

@@ -2,10 +2,10 @@ package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.ClusterNodeLine;
-import io.slotkeeper.agent.node.EpochReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.RedisAddress;
+import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -71,7 +71,7 @@ public final class SlotCutover {
     /**
      * @param owner the target, which becomes the new owner
      */
-    SlotCutover(Vertx vertx, AgentOptions options, SlotSet slots, Endpoint owner) {
+    public SlotCutover(Vertx vertx, AgentOptions options, SlotSet slots, Endpoint owner) {
         this.vertx = vertx;
         this.sockets = new NodeSockets(vertx, options.tls());
         this.options = options;
@@ -84,14 +84,14 @@ public final class SlotCutover {
                 .command("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE");
     }
 
-    boolean matches(SlotSet moved, Endpoint to) {
+    public boolean matches(SlotSet moved, Endpoint to) {
         return slots.equals(moved) && owner.equals(to);
     }
 
     /**
      * Opens both connections without changing any slot. Fails if a different node is listening at the target's address.
      */
-    Future<SlotCutover> open() {
+    public Future<SlotCutover> open() {
         Future<Void> reached = connect(RedisAddress.tcp(owner.host(), owner.port()))
                 .compose(socket -> {
                     target = socket;
@@ -101,7 +101,7 @@ public final class SlotCutover {
     }
 
     /** Opens only the connection to the source, which is enough for {@link #reassignOnSource} and {@link #unassignOnSource}. */
-    Future<SlotCutover> openSourceOnly() {
+    public Future<SlotCutover> openSourceOnly() {
         return closeOnFailure(connect(options.redis())
                 .compose(socket -> {
                     source = socket;
@@ -121,7 +121,7 @@ public final class SlotCutover {
     }
 
     /** Fails unless both connections are still open. */
-    Future<SlotCutover> checkConnections() {
+    public Future<SlotCutover> checkConnections() {
         return closeOnFailure(Future.all(queueAtSource(new RespWriter().command("PING"), 1), identifyTarget()));
     }
 
@@ -156,7 +156,7 @@ public final class SlotCutover {
         return send(target, new RespWriter().command("CLUSTER", "BUMPEPOCH"), 1)
                 .map(String::strip)
                 .compose(line -> {
-                    OptionalLong epoch = EpochReply.parse(line.substring(1));
+                    OptionalLong epoch = SlotRequests.epochIn(line.substring(1));
                     return epoch.isPresent()
                             ? Future.succeededFuture(epoch.getAsLong())
                             : Future.failedFuture("the target refused CLUSTER BUMPEPOCH: " + line);

@@ -1,9 +1,11 @@
 package io.slotkeeper.agent.declare;
 
+import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.agent.NodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -85,6 +87,12 @@ public final class DeclaredReconciler {
                 reapply();
             }
         }
+    }
+
+    /** Handles the command, which fails with what the node has rejected. */
+    public Future<Outcome> handle(AgentCommand.Declare command) {
+        return apply(command.declared(), command.trial())
+                .map(errors -> errors.isEmpty() ? Outcome.DONE : Outcome.failed(errors));
     }
 
     /**

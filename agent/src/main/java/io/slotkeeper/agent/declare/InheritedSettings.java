@@ -7,7 +7,6 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.process.MemoryLimit;
-import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.agent.SettingsInheritance;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -22,17 +21,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the {@link SettingsInheritance} on the node once per second. Runs on the agent's event loop. */
+/** Runs the {@link SettingsInheritance}  on the node. Runs on the agent's event loop. */
 public final class InheritedSettings {
     private static final Logger LOG = LoggerFactory.getLogger(InheritedSettings.class);
-    private static final long INTERVAL_MILLIS = 4 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
 
     private static final List<RedisRequest> SECTIONS = List.of(
             RedisRequest.INFO_SERVER,
@@ -43,15 +40,12 @@ public final class InheritedSettings {
     private static final List<RedisRequest> QUERIES = Stream.concat(
                     SECTIONS.stream(), SettingsInheritance.NAMES.stream().map(RedisRequest::configGet))
             .toList();
-
-    private final Vertx vertx;
     private final NodeWatch node;
     private final MemoryLimit memoryLimit;
     private final Predicate<String> managed;
     private final BiConsumer<ShardSettings, String> listener;
     private final SettingsInheritance inheritance = new SettingsInheritance();
     private Future<String> lastCheck = Future.succeededFuture("");
-    private Optional<PeriodicTimer> ticker = Optional.empty();
     private boolean answering;
     private boolean replica;
 
@@ -63,19 +57,11 @@ public final class InheritedSettings {
      */
     public InheritedSettings(
             Vertx vertx, NodeWatch node, Predicate<String> managed, BiConsumer<ShardSettings, String> listener) {
-        this.vertx = vertx;
+
         this.node = node;
         this.memoryLimit = new MemoryLimit(vertx, node.process());
         this.managed = managed;
         this.listener = listener;
-    }
-
-    public void start() {
-        ticker = Optional.of(PeriodicTimer.startAligned(vertx, INTERVAL_MILLIS, this::checkIfIdle));
-    }
-
-    public void stop() {
-        ticker.ifPresent(PeriodicTimer::stop);
     }
 
     /** Checks at once when the node has become a replica, because it may be promoted at any time from then on. */
@@ -108,7 +94,8 @@ public final class InheritedSettings {
         }
     }
 
-    private void checkIfIdle() {
+    /** Compares the settings, unless a check is running. Call about once per second. */
+    public void checkIfIdle() {
         if (answering && lastCheck.isComplete()) {
             lastCheck = check().onFailure(e -> LOG.debug("Lost the node while comparing its settings", e));
         }

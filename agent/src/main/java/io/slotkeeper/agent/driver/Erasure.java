@@ -3,6 +3,7 @@ package io.slotkeeper.agent.driver;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,9 +34,15 @@ public final class Erasure {
                     "its RDB file may still hold keys (SAVE: " + replies.get(2).error() + ")");
         }
         return problems.isEmpty()
-                ? Outcome.DONE.markFresh()
-                : Outcome.failed(String.join(", and ", problems)
-                                + "; stop the node and delete its data files before it is used again")
-                        .markFresh();
+                ? Outcome.DONE_FRESH
+                : Outcome.failedFresh(String.join(", and ", problems)
+                        + "; stop the node and delete its data files before it is used again");
+    }
+
+    /** Returns why a primary with keys is not erased. */
+    public static String holdsKeysMessage(ReportedNodeState primary) {
+        return "the node is a primary and holds " + primary.keys()
+                + " keys; inspect them, and delete them with FLUSHALL if they are not needed"
+                + (primary.fenced() ? ", after CONFIG SET min-replicas-to-write 0" : "");
     }
 }

@@ -4,14 +4,11 @@ import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeSettings;
-import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
@@ -27,16 +24,6 @@ import java.util.Optional;
  * connection is lost.
  */
 public interface NodeDriver {
-    /** Registers command handlers. */
-    interface Registry {
-        <O extends AgentCommand> void on(CommandType type, Class<O> kind, CommandHandler<O> handler);
-    }
-
-    /** Returns the node, which is probed and identified by this driver's {@link TopologyProbe}. The caller starts and stops it. */
-    NodeWatch node();
-
-    /** Returns whether the server runs without cluster mode. */
-    boolean isStandalone();
 
     /** Creates the probe for this mode. */
     TopologyProbe newProbe();
@@ -50,7 +37,9 @@ public interface NodeDriver {
     }
 
     /** Returns the heartbeat section of a server without cluster mode; empty in cluster mode. */
-    Optional<GroupReport> groupReport();
+    default Optional<GroupReport> groupReport() {
+        return Optional.empty();
+    }
 
     /** Returns whether the node is a replica that needs the current IP address of its primary; see {@link ShardAddresses}. */
     default boolean needsPrimaryAddress() {
@@ -58,10 +47,9 @@ public interface NodeDriver {
     }
 
     /** Returns whether the setting has a meaning in this mode. The agent never changes any other setting. */
-    boolean usesSetting(String name);
-
-    /** Returns the port on which other servers connect to the node; 0 if the node has none or has not replied yet. */
-    int busPort();
+    default boolean usesSetting(String name) {
+        return true;
+    }
 
     /** Returns whether the server can save a change of its role, if its mode needs that. A server that cannot would exit. */
     Future<Boolean> canSaveRole();
@@ -79,16 +67,16 @@ public interface NodeDriver {
     List<RedisRequest> fence();
 
     /**
-     * Registers the commands that exist only in this mode. The agent fails any command that has no handler.
+     * Creates the handler of the commands that exist only in this mode. It fails all others.
      *
      * @param pause pauses client writes
      * @param unfenced executes writes even if the node is fenced
      */
-    void addHandlers(Registry registry, ClientPause pause, NodeCommands unfenced);
+    CommandHandler newHandler(ClientPause pause, NodeCommands unfenced);
 
     /** Called after every probe, once the agent's shared components have processed the state. */
     void onState(NodeState state);
 
     /** Closes the driver's own connections. A later {@link #onState} may open them again. */
-    void stop();
+    default void stop() {}
 }

@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.guard;
 
-import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.DriverSelector;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class GuardedServer implements GuardedNode {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedServer.class);
 
-    private final NodeDriver driver;
+    private final DriverSelector driver;
     private final NodeWatch node;
     private final NodeSettings settings;
     private final PeerLeaseTransport peers;
@@ -34,7 +34,7 @@ final class GuardedServer implements GuardedNode {
     /** Whether the agent's user may not deduct expired timers. No holder can arm one then, so someone else has raised the count. */
     private boolean countDenied;
 
-    GuardedServer(NodeDriver driver, NodeSettings settings, PeerLeaseTransport peers, Runnable sendHeartbeat) {
+    GuardedServer(DriverSelector driver, NodeSettings settings, PeerLeaseTransport peers, Runnable sendHeartbeat) {
         this.sendHeartbeat = sendHeartbeat;
         this.driver = driver;
         this.node = driver.node();
@@ -59,7 +59,7 @@ final class GuardedServer implements GuardedNode {
 
     @Override
     public NodeId idKnownToReplicas(ReportedNodeState nodeState) {
-        return driver.idKnownToReplicas(nodeState);
+        return driver.selected().idKnownToReplicas(nodeState);
     }
 
     @Override
@@ -155,7 +155,8 @@ final class GuardedServer implements GuardedNode {
     public void requestPeerLease(LeasePeer peer, PeerLeaseRequest request, Consumer<PeerLeaseReply> onReply) {
         // An agent that has restarted without a leader has not received the host names of its shard.
         peers.requestLease(peer, request)
-                .compose(reply -> driver.idByIpAddress()
+                .compose(reply -> driver.selected()
+                        .idByIpAddress()
                         .filter(id -> !reply.granted())
                         .map(id -> peers.requestLease(peer, request.withPrimary(id)))
                         .orElseGet(() -> Future.succeededFuture(reply)))

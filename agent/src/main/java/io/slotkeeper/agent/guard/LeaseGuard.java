@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.guard;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.DriverSelector;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.PrimaryTimers;
@@ -44,7 +44,7 @@ public final class LeaseGuard {
     public LeaseGuard(
             Vertx vertx,
             AgentOptions options,
-            NodeDriver driver,
+            DriverSelector driver,
             NodeSettings settings,
             DataTracker data,
             LongSupplier minTimerMillis,

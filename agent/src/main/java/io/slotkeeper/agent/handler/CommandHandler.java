@@ -3,15 +3,11 @@ package io.slotkeeper.agent.handler;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 
-/**
- * Executes one type of agent command. Runs on the agent's event loop and never blocks it. Handlers are idempotent.
- *
- * @param <O> the command type
- */
+/** Executes agent commands. Runs on the agent's event loop and never blocks it. Every command is idempotent. */
 @FunctionalInterface
-public interface CommandHandler<O extends AgentCommand> {
+public interface CommandHandler {
     /**
      * Executes the command. Fails with {@link io.slotkeeper.agent.node.NodeLostException} if the node does not reply.
      */
-    Future<Outcome> handle(O command, Validity validity);
+    Future<Outcome> handle(AgentCommand command, Validity validity);
 }

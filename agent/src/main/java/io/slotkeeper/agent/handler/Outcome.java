@@ -22,12 +22,20 @@ import java.util.Objects;
 public record Outcome(Result result, String text, long offset, boolean fresh, Map<String, Long> stats) {
     public static final Outcome DONE = new Outcome(Result.DONE, "", -1, false);
 
+    /** Success, after which the node's state needs no refresh. */
+    public static final Outcome DONE_FRESH = DONE.markFresh();
+
     public Outcome(Result result, String text, long offset, boolean fresh) {
         this(result, text, offset, fresh, Map.of());
     }
 
     public static Outcome failed(String text) {
         return new Outcome(Result.FAILED, text, -1, false);
+    }
+
+    /** Returns a failure after which the node's state needs no refresh. */
+    public static Outcome failedFresh(String text) {
+        return failed(text).markFresh();
     }
 
     /** Converts an exception to a failed outcome. A {@link NodeLostException} is propagated instead. */

@@ -8,21 +8,14 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /** Lets a running command check whether it may still proceed. */
-public final class Validity {
-    private final CommandGuard guard;
-    private final GuardedCommand command;
-
-    public Validity(CommandGuard guard, GuardedCommand command) {
-        this.guard = guard;
-        this.command = command;
-    }
+public record Validity(CommandGuard checker, GuardedCommand command) {
 
     /**
      * Returns why the command must not take its decisive step now: a newer command has arrived, or the deadline has
      * passed. Empty if it may.
      */
     public Optional<Refusal> refusal() {
-        return guard.check(command, System.nanoTime());
+        return checker.check(command, System.nanoTime());
     }
 
     /** Returns a future that fails with the {@link #refusal}, if there is one. */

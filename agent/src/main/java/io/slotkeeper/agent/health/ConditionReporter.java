@@ -3,13 +3,12 @@ package io.slotkeeper.agent.health;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.boot.BootGuardKeeper;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
-import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.DriverSelector;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.node.SideConnection;
-import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.slotkeeper.core.agent.BacklogAdvice;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.AgentIdentity;
@@ -31,7 +30,6 @@ import java.util.function.Supplier;
  * heartbeats. Runs on the agent's event loop.
  */
 public final class ConditionReporter {
-    private static final long CHECK_INTERVAL_MILLIS = 4 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
 
     /** The read interval for a node with many users and function libraries. */
     private static final long LARGE_CONFIG_INTERVAL_NANOS = 60_000_000_000L;
@@ -40,7 +38,7 @@ public final class ConditionReporter {
 
     private final Vertx vertx;
     private final Consumer<NodeCondition> listener;
-    private final NodeDriver driver;
+    private final DriverSelector driver;
     private final NodeWatch node;
     private final SideConnection side;
     private final AdmissionProbe admission;
@@ -60,13 +58,12 @@ public final class ConditionReporter {
     private long readNanos;
     private boolean started;
     private boolean checking;
-    private Optional<PeriodicTimer> ticker = Optional.empty();
 
     public ConditionReporter(
             Vertx vertx,
             Consumer<NodeCondition> listener,
             AgentOptions options,
-            NodeDriver driver,
+            DriverSelector driver,
             NodeSettings settings,
             Supplier<AgentIdentity> identity,
             DeclaredReconciler declared,
@@ -87,12 +84,8 @@ public final class ConditionReporter {
         this.identity = identity;
     }
 
-    public void start() {
-        ticker = Optional.of(PeriodicTimer.startAligned(vertx, CHECK_INTERVAL_MILLIS, this::check));
-    }
-
     public Future<Void> stop() {
-        ticker.ifPresent(PeriodicTimer::stop);
+
         admission.stop();
         return side.close();
     }
@@ -110,7 +103,8 @@ public final class ConditionReporter {
         }
     }
 
-    private void check() {
+    /** Runs a check, unless one is running or the node is unusable. */
+    public void check() {
         NodeState now = node.state();
         if (checking
                 || now.process() != ProcessState.UP
@@ -154,7 +148,9 @@ public final class ConditionReporter {
         if (found.filter(WriteObstacle::isDiskError).isEmpty()) {
             return Future.succeededFuture(found);
         }
-        return driver.canSaveRole().map(saved -> saved ? found : Optional.of(WriteObstacle.CLUSTER_CONFIG_FAILS));
+        return driver.selected()
+                .canSaveRole()
+                .map(saved -> saved ? found : Optional.of(WriteObstacle.CLUSTER_CONFIG_FAILS));
     }
 
     private Optional<WriteObstacle> obstacle(

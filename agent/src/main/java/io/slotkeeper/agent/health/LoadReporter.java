@@ -10,7 +10,6 @@ import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +20,7 @@ import java.util.regex.Pattern;
 
 /** Reports the node's load about every two seconds while the node responds. Runs on the agent's event loop. */
 public final class LoadReporter {
-    private static final long REPORT_INTERVAL_MILLIS = 7 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
+    public static final long INTERVAL_MILLIS = 7 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
     private static final List<RedisRequest> QUERIES = List.of(
             RedisRequest.of("INFO", "clients"),
             RedisRequest.INFO_MEMORY,
@@ -57,14 +56,12 @@ public final class LoadReporter {
             "readonly",
             "replconf");
 
-    private final Vertx vertx;
     private final NodeWatch node;
     private final NodeCommands connection;
     private final Consumer<Map<String, Long>> listener;
     private Optional<Counters> previousCounters = Optional.empty();
     private long slowestNanos;
     private boolean collecting;
-    private Optional<PeriodicTimer> ticker = Optional.empty();
 
     /**
      * The server's counters since its start.
@@ -74,23 +71,15 @@ public final class LoadReporter {
     private record Counters(long atNanos, long commands, long evictions, long cpuMicros) {}
 
     /**
-     * Creates the reporter without starting it.
+     * Creates the reporter.
      *
      * @param listener receives the stats of {@link NodeLoad}
      */
-    public LoadReporter(Vertx vertx, NodeWatch node, NodeCommands connection, Consumer<Map<String, Long>> listener) {
-        this.vertx = vertx;
+    public LoadReporter(NodeWatch node, NodeCommands connection, Consumer<Map<String, Long>> listener) {
+
         this.node = node;
         this.connection = connection;
         this.listener = listener;
-    }
-
-    public void start() {
-        ticker = Optional.of(PeriodicTimer.startAligned(vertx, REPORT_INTERVAL_MILLIS, this::collect));
-    }
-
-    public void stop() {
-        ticker.ifPresent(PeriodicTimer::stop);
     }
 
     /** Records the round-trip time of a probe. */
@@ -98,7 +87,8 @@ public final class LoadReporter {
         slowestNanos = Math.max(slowestNanos, nanos);
     }
 
-    private void collect() {
+    /** Reads and reports the load. Call it every {@link #INTERVAL_MILLIS}. */
+    public void collect() {
         boolean usable =
                 node.state().process() == ProcessState.UP && node.state().problem() == NodeProblem.NONE;
         if (collecting || !usable) {

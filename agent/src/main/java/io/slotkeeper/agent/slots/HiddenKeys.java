@@ -45,7 +45,7 @@ final class HiddenKeys {
      * hidden.
      */
     static Future<List<NodeReply>> count(NodeCommands node, SlotSet slots) {
-        return node.run(RedisRequest.of("CLUSTER", "NODES")).compose(reply -> {
+        return node.run(SlotRequests.CLUSTER_NODES).compose(reply -> {
             if (reply.isError()) {
                 return Future.succeededFuture(List.of(reply));
             }
@@ -67,7 +67,7 @@ final class HiddenKeys {
      * the source node, and a count of zero proves nothing after that.
      */
     static Future<Void> requireVisible(NodeCommands node, SlotSet slots) {
-        return node.run(RedisRequest.of("CLUSTER", "NODES")).compose(reply -> {
+        return node.run(SlotRequests.CLUSTER_NODES).compose(reply -> {
             if (reply.isError()) {
                 return Future.failedFuture(reply.error());
             }

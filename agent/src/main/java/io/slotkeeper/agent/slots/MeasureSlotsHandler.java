@@ -1,8 +1,6 @@
 package io.slotkeeper.agent.slots;
 
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
@@ -24,7 +22,7 @@ import java.util.TreeMap;
  * Measures the memory usage of each slot. It sends one short pipeline at a time, so the node serves its clients in
  * between. The handler keeps no state: the leader continues a long measurement with the cursor from the reply.
  */
-public final class MeasureSlotsHandler implements CommandHandler<MeasureSlots> {
+public final class MeasureSlotsHandler {
     /** Measuring this many keys takes the node less than a millisecond. */
     private static final int STEP_KEYS = 256;
 
@@ -49,10 +47,9 @@ public final class MeasureSlotsHandler implements CommandHandler<MeasureSlots> {
         this.node = node;
     }
 
-    @Override
-    public Future<Outcome> handle(MeasureSlots command, Validity validity) {
+    public Future<Outcome> handle(MeasureSlots command) {
         // A replica serves its primary's keys only after READONLY.
-        return run(List.of(RedisRequest.of("READONLY"), RedisRequest.of("CLUSTER", "NODES"), RedisRequest.INFO_MEMORY))
+        return run(List.of(RedisRequest.of("READONLY"), SlotRequests.CLUSTER_NODES, RedisRequest.INFO_MEMORY))
                 .compose(replies -> servedSlots(replies.get(1)).containsAll(command.slots())
                         ? new Measurement(command, replies.get(2).info()).start()
                         : Future.succeededFuture(Outcome.failed("the node does not serve all slots of its shard")))

@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
@@ -21,7 +20,7 @@ import java.util.Optional;
  * waits until a replica has received the deletions. Otherwise a promoted replica could hold old values of keys that
  * clients have since changed on the target.
  */
-public final class MoveKeysHandler implements CommandHandler<SlotCommand.MoveKeys> {
+public final class MoveKeysHandler {
     private final NodeCommands node;
     private final KeyMover.Source source;
 
@@ -33,7 +32,6 @@ public final class MoveKeysHandler implements CommandHandler<SlotCommand.MoveKey
         this.node = node;
     }
 
-    @Override
     public Future<Outcome> handle(SlotCommand.MoveKeys command, Validity validity) {
         return node.run(SlotRequests.count(command.slots()))
                 .map(counts -> new KeyMover(source, command, validity, SlotKeyCount.of(command.slots(), counts)))

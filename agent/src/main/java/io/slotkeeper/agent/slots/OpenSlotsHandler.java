@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.FreeMemory;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
@@ -50,7 +49,7 @@ public final class OpenSlotsHandler {
     /** A slot whose IMPORTING or MIGRATING state is to be cleared. */
     private record OpenSlot(int slot, Direction direction, NodeId peer) {}
 
-    public Future<Outcome> count(SlotCommand.CountKeys command, Validity validity) {
+    public Future<Outcome> count(SlotCommand.CountKeys command) {
         return node.serving()
                 .run(List.of(RedisRequest.INFO_MEMORY, RedisRequest.INFO_REPLICATION))
                 .compose(nodeInfo -> count(command.slots())
@@ -89,7 +88,7 @@ public final class OpenSlotsHandler {
         return outcome.result() == Result.DONE ? Outcome.doneAt(keys).withStats(stats) : outcome;
     }
 
-    public Future<Outcome> close(SlotCommand.CloseSlots command, Validity validity) {
+    public Future<Outcome> close(SlotCommand.CloseSlots command) {
         return node.refresh().compose(read -> {
             List<OpenSlot> open = open(command.slots());
             return open.isEmpty() ? closeOnReplicas(command.slots()) : close(open);
@@ -101,7 +100,7 @@ public final class OpenSlotsHandler {
      */
     private Future<Outcome> closeOnReplicas(SlotSet slots) {
         if (!node.is(ReportedNodeState::mayBeValkey)) {
-            return Future.succeededFuture(Outcome.DONE.markFresh());
+            return Future.succeededFuture(Outcome.DONE_FRESH);
         }
         return slowConnection
                 .run(slots.stream().mapToObj(SlotRequests::setStable).toList())
@@ -150,20 +149,19 @@ public final class OpenSlotsHandler {
                         .map(s -> SlotRequests.setMigrationState(SlotStateChange.Kind.IMPORTING, s.slot(), s.peer()))
                         .toList())
                 .compose(again -> node.refresh())
-                .map(again -> Outcome.failed("the node holds keys in slots that it does not own: " + slots(stranded)
-                                + "; the keys must be moved before the IMPORTING state can be cleared")
-                        .markFresh());
+                .map(again -> Outcome.failedFresh("the node holds keys in slots that it does not own: "
+                        + slots(stranded) + "; the keys must be moved before the IMPORTING state can be cleared"));
     }
 
     private Outcome verifyClosed(List<OpenSlot> requested, List<NodeReply> replies) {
         SlotSet left = slots(open(slots(requested)));
         if (left.isEmpty()) {
-            return Outcome.DONE.markFresh();
+            return Outcome.DONE_FRESH;
         }
         Outcome outcome = Outcome.ofReplies(replies);
         return outcome.text().isEmpty()
-                ? Outcome.failed("slots " + left + " are still IMPORTING or MIGRATING after CLUSTER SETSLOT STABLE")
-                        .markFresh()
+                ? Outcome.failedFresh(
+                        "slots " + left + " are still IMPORTING or MIGRATING after CLUSTER SETSLOT STABLE")
                 : outcome.markFresh();
     }
 

@@ -2,7 +2,6 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.SlotCopy;
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
@@ -35,7 +34,7 @@ import java.util.stream.Stream;
  * slots are set to IMPORTING meanwhile, because the node otherwise refuses to delete their keys, and Redis 8.4 also
  * hides them. Connections that are still copying keys into the slots are closed first.
  */
-public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.PurgeSlots> {
+public final class PurgeSlotsHandler {
     /** The error for setting a slot that the node owns to IMPORTING. The keys of such a slot are never hidden. */
     private static final String ALREADY_OWNER_ERROR = "already the owner";
 
@@ -71,7 +70,6 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
         this.lanes = lanes;
     }
 
-    @Override
     public Future<Outcome> handle(SlotCommand.PurgeSlots command, Validity validity) {
         long deadlineNanos = System.nanoTime() + command.maxMillis() * 1_000_000;
         return node.run(CLIENT_LIST)
@@ -203,7 +201,7 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
      * assigned to their owner explicitly.
      */
     private Future<List<NodeReply>> setImporting(SlotCommand.PurgeSlots command, List<Integer> slots) {
-        return node.run(RedisRequest.of("CLUSTER", "NODES")).compose(reply -> {
+        return node.run(SlotRequests.CLUSTER_NODES).compose(reply -> {
             ClusterNodesReply nodes = ClusterNodesReply.parse(reply.text());
             if (nodes.myself().primary().isPresent()) {
                 return Future.succeededFuture(List.of(NodeReply.error("the node is a replica")));
@@ -238,7 +236,7 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
      */
     private Future<Outcome> close(SlotCommand.PurgeSlots command) {
         initiallyNonEmpty.remove(command.slots());
-        return node.run(RedisRequest.of("CLUSTER", "NODES"))
+        return node.run(SlotRequests.CLUSTER_NODES)
                 .map(reply -> OpenSlotGroup.all(
                                 ClusterNodesReply.parse(reply.text()).myself().openSlots())
                         .intersect(command.slots()))

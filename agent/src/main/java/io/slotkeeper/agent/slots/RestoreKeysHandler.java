@@ -1,9 +1,7 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.SlotCommand;
@@ -20,7 +18,7 @@ import java.util.Map;
  * first command therefore only detects the loss. Both the agent and the leader record the loss before any key is sent,
  * so either of them may be replaced afterwards.
  */
-public final class RestoreKeysHandler implements CommandHandler<SlotCommand.RestoreKeys> {
+public final class RestoreKeysHandler {
     /**
      * A restore is closed if no command has completed for this long. Either the leader has moved on, or a node hangs.
      */
@@ -41,8 +39,7 @@ public final class RestoreKeysHandler implements CommandHandler<SlotCommand.Rest
         this.finished = finished;
     }
 
-    @Override
-    public Future<Outcome> handle(SlotCommand.RestoreKeys command, Validity validity) {
+    public Future<Outcome> handle(SlotCommand.RestoreKeys command) {
         SlotSet slots = command.slots();
         ActiveRestore active = restores.get(slots);
         if (active != null && active.restore().sendsTo(command.owner())) {

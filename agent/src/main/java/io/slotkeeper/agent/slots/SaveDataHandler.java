@@ -1,8 +1,6 @@
 package io.slotkeeper.agent.slots;
 
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.RedisRequest;
@@ -18,7 +16,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Gets the node's data onto its disk, as {@link SaveProgress} directs. The node is polled only while a command runs. */
-public final class SaveDataHandler implements CommandHandler<SlotCommand.SaveData> {
+public final class SaveDataHandler {
     private static final long POLL_MILLIS = 20;
     private static final long REPLY_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     /** The leader has given up a save that it has not asked about for this long. */
@@ -44,8 +42,7 @@ public final class SaveDataHandler implements CommandHandler<SlotCommand.SaveDat
         this.name = name;
     }
 
-    @Override
-    public Future<Outcome> handle(SlotCommand.SaveData command, Validity validity) {
+    public Future<Outcome> handle(SlotCommand.SaveData command) {
         long now = System.nanoTime();
         saves.values().removeIf(save -> now - save.askedNanos() > FORGET_AFTER_NANOS);
         Save save = saves.compute(
@@ -108,7 +105,7 @@ public final class SaveDataHandler implements CommandHandler<SlotCommand.SaveDat
     }
 
     private static Future<Outcome> reply(long remaining) {
-        return Future.succeededFuture(Outcome.DONE.markFresh().withStats(new MoveStats(0, 0, remaining, 0).toMap()));
+        return Future.succeededFuture(Outcome.DONE_FRESH.withStats(new MoveStats(0, 0, remaining, 0).toMap()));
     }
 
     private Future<Outcome> failure(String cause) {

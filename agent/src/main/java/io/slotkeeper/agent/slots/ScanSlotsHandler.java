@@ -1,6 +1,5 @@
 package io.slotkeeper.agent.slots;
 
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
@@ -23,7 +22,7 @@ import java.util.function.Consumer;
  * Lua script adds up the sizes on the node. If the agent's ACL user may not run scripts, the keys are measured one by
  * one.
  */
-public final class ScanSlotsHandler implements CommandHandler<SlotCommand.ScanSlots> {
+public final class ScanSlotsHandler {
     /** Returns the total size of the given keys and the size of the largest. */
     private static final String MEASURE_KEYS_SCRIPT = "local sum, most = 0, 0 "
             + "for i = 1, #KEYS do "
@@ -79,7 +78,6 @@ public final class ScanSlotsHandler implements CommandHandler<SlotCommand.ScanSl
     /** A chunk of the keys of one slot. */
     private record KeyChunk(int slot, List<byte[]> keys) {}
 
-    @Override
     public Future<Outcome> handle(SlotCommand.ScanSlots command, Validity validity) {
         // A replica serves its primary's keys only after READONLY.
         return node.run(RedisRequest.of("READONLY"))

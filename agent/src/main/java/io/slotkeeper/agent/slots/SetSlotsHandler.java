@@ -1,6 +1,5 @@
 package io.slotkeeper.agent.slots;
 
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
@@ -29,7 +28,7 @@ import java.util.stream.Stream;
  * it waits for its replicas. A replica learns slot owners only from primaries, so on a replica the handler just waits
  * for that.
  */
-public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlots> {
+public final class SetSlotsHandler {
     private static final long TIMEOUT_NANOS = 2_000_000_000L;
     /** Nodes perform handshakes ten times a second, and each poll costs a full {@code CLUSTER NODES}. */
     private static final long POLL_MILLIS = 25;
@@ -48,7 +47,6 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
         this.lanes = lanes;
     }
 
-    @Override
     public Future<Outcome> handle(SlotCommand.SetSlots command, Validity validity) {
         Future<Outcome> done = Future.succeededFuture(Outcome.DONE);
         for (SlotStateChange stateChange : command.slotStates()) {
@@ -99,7 +97,7 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
      * returns.
      */
     private Future<List<NodeReply>> raiseEpoch() {
-        List<RedisRequest> requests = new ArrayList<>(List.of(RedisRequest.of("CLUSTER", "BUMPEPOCH")));
+        List<RedisRequest> requests = new ArrayList<>(List.of(SlotRequests.BUMP_EPOCH));
         node.clusterNodes()
                 .ifPresent(nodes -> nodes.lines().stream()
                         .filter(line ->
@@ -210,7 +208,7 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
     private Future<Outcome> awaitGossip(SlotStateChange stateChange, long startNanos) {
         return node.refresh().compose(read -> {
             if (knowsOwner(stateChange)) {
-                return Future.succeededFuture(Outcome.DONE.markFresh());
+                return Future.succeededFuture(Outcome.DONE_FRESH);
             }
             if (System.nanoTime() - startNanos > TIMEOUT_NANOS) {
                 return Future.succeededFuture(Outcome.failed(

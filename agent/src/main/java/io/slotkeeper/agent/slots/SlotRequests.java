@@ -4,15 +4,24 @@ import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Builds the {@code CLUSTER} requests that act on individual slots. */
 public final class SlotRequests {
     /** The maximum number of slots in one request. */
     private static final int MAX_SLOTS_PER_REQUEST = 1_024;
+
+    public static final RedisRequest CLUSTER_NODES = RedisRequest.of("CLUSTER", "NODES");
+    public static final RedisRequest CLUSTER_INFO = RedisRequest.of("CLUSTER", "INFO");
+    public static final RedisRequest BUMP_EPOCH = RedisRequest.of("CLUSTER", "BUMPEPOCH");
+    private static final Pattern EPOCH_REPLY = Pattern.compile("(?:BUMPED|STILL) ([0-9]{1,18})");
 
     private SlotRequests() {}
 
@@ -20,9 +29,9 @@ public final class SlotRequests {
     public static List<RedisRequest> set(SlotStateChange.Kind kind, int slot, NodeId node) {
         return switch (kind) {
             // A node that imports a slot does not learn of the owner's successor by gossip, so set the owner first.
-            case IMPORTING -> List.of(setSlot(slot, "NODE", node.hex()), setMigrationState(kind, slot, node));
+            case IMPORTING -> List.of(setOwner(slot, node), setMigrationState(kind, slot, node));
             case MIGRATING -> List.of(setMigrationState(kind, slot, node));
-            case NODE -> List.of(setSlot(slot, "NODE", node.hex()));
+            case NODE -> List.of(setOwner(slot, node));
             case STABLE -> List.of(setStable(slot));
         };
     }
@@ -30,6 +39,10 @@ public final class SlotRequests {
     /** Returns the request that sets a slot to IMPORTING or MIGRATING. */
     static RedisRequest setMigrationState(SlotStateChange.Kind state, int slot, NodeId peer) {
         return setSlot(slot, state.name(), peer.hex());
+    }
+
+    public static RedisRequest setOwner(int slot, NodeId owner) {
+        return setSlot(slot, "NODE", owner.hex());
     }
 
     /** Returns the request that clears the IMPORTING or MIGRATING state of a slot. */
@@ -59,8 +72,19 @@ public final class SlotRequests {
     }
 
     public static RedisRequest meet(ClusterNodeLine line) {
-        return RedisRequest.of(
-                "CLUSTER", "MEET", line.host(), Integer.toString(line.port()), Integer.toString(line.busPort()));
+        return meet(line.host(), line.port(), line.busPort());
+    }
+
+    public static RedisRequest meet(Endpoint peer) {
+        return meet(peer.host(), peer.port(), peer.busPort());
+    }
+
+    private static RedisRequest meet(String host, int port, int busPort) {
+        return RedisRequest.of("CLUSTER", "MEET", host).arg(port).arg(busPort);
+    }
+
+    public static RedisRequest forget(NodeId node) {
+        return RedisRequest.of("CLUSTER", "FORGET", node.hex());
     }
 
     private static RedisRequest setSlot(int slot, String... words) {
@@ -122,5 +146,11 @@ public final class SlotRequests {
     /** Returns the request that lists up to {@code count} keys of a slot. */
     public static RedisRequest listKeys(int slot, int count) {
         return slotRequest("GETKEYSINSLOT", slot).arg(count);
+    }
+
+    /** Returns the config epoch from the reply to {@link #BUMP_EPOCH}: {@code BUMPED 7}, or {@code STILL 6} if no known node has a higher one. */
+    public static OptionalLong epochIn(String text) {
+        Matcher answer = EPOCH_REPLY.matcher(text);
+        return answer.matches() ? OptionalLong.of(Long.parseLong(answer.group(1))) : OptionalLong.empty();
     }
 }

@@ -1,12 +1,12 @@
 package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.copy.SlotCutovers;
 import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.driver.NodeDriver;
-import io.slotkeeper.agent.driver.PeerConnections;
-import io.slotkeeper.agent.driver.ProbeAddressHandler;
 import io.slotkeeper.agent.driver.Promotion;
+import io.slotkeeper.agent.handler.CommandHandler;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -14,8 +14,6 @@ import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.slots.DisownSlotsHandler;
-import io.slotkeeper.agent.slots.FencedImportCleaner;
 import io.slotkeeper.agent.slots.FinishedCopies;
 import io.slotkeeper.agent.slots.MeasureSlotsHandler;
 import io.slotkeeper.agent.slots.MoveKeysHandler;
@@ -26,18 +24,17 @@ import io.slotkeeper.agent.slots.SaveDataHandler;
 import io.slotkeeper.agent.slots.ScanSlotsHandler;
 import io.slotkeeper.agent.slots.SetSlotsHandler;
 import io.slotkeeper.agent.slots.SlotLanes;
-import io.slotkeeper.agent.slots.TakeSlotsHandler;
+import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.migrate.ImportExpiry;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.CommandType;
-import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,12 +47,10 @@ public final class ClusterDriver implements NodeDriver {
     private final NodeSettings settings;
     private final NodeWatch node;
     private final RejoinDelayShortener rejoinDelay;
-    private final PeerConnections peers;
-    private final NodeAddressProbe addressProbe;
-    private final MeetHandler meet;
-    private final FollowHandler follow;
-    private final FencedImportCleaner imports;
+    private final MembershipCommands members;
+    private final Promotion promotion;
     private String addressCheckedRunId = "";
+    private final ImportExpiry expiry = new ImportExpiry(System.nanoTime());
 
     /** Creates the driver without connecting. */
     public ClusterDriver(Vertx vertx, AgentOptions options, NodeSettings settings, NodeWatch node) {
@@ -64,21 +59,8 @@ public final class ClusterDriver implements NodeDriver {
         this.settings = settings;
         this.node = node;
         this.rejoinDelay = new RejoinDelayShortener(vertx, node, settings);
-        this.peers = new PeerConnections(vertx, options);
-        this.addressProbe = new NodeAddressProbe(vertx, options, peers);
-        this.meet = new MeetHandler(vertx, node, rejoinDelay, addressProbe);
-        this.follow = new FollowHandler(node);
-        this.imports = new FencedImportCleaner(node);
-    }
-
-    @Override
-    public NodeWatch node() {
-        return node;
-    }
-
-    @Override
-    public boolean isStandalone() {
-        return false;
+        this.members = new MembershipCommands(vertx, options, node, rejoinDelay);
+        this.promotion = new ClusterPromotion(vertx, node, rejoinDelay::shorten);
     }
 
     @Override
@@ -91,21 +73,6 @@ public final class ClusterDriver implements NodeDriver {
         return nodeState.id();
     }
 
-    @Override
-    public Optional<GroupReport> groupReport() {
-        return Optional.empty();
-    }
-
-    @Override
-    public boolean usesSetting(String name) {
-        return true;
-    }
-
-    @Override
-    public int busPort() {
-        return node.clusterNodes().map(nodes -> nodes.myself().busPort()).orElse(0);
-    }
-
     /** Unlike the save that follows a change of roles, {@code SAVECONFIG} does not make the server exit if it fails. */
     @Override
     public Future<Boolean> canSaveRole() {
@@ -115,7 +82,7 @@ public final class ClusterDriver implements NodeDriver {
 
     @Override
     public Promotion promotion() {
-        return new ClusterPromotion(vertx, node, rejoinDelay::shorten);
+        return promotion;
     }
 
     @Override
@@ -130,78 +97,60 @@ public final class ClusterDriver implements NodeDriver {
     }
 
     @Override
-    public void addHandlers(Registry registry, ClientPause pause, NodeCommands unfenced) {
-        CutoverPause cutoverPause = new CutoverPause(pause);
-        ForgetHandler forget = new ForgetHandler(node);
-        registry.on(CommandType.FOLLOW, AgentCommand.Follow.class, follow);
-        registry.on(CommandType.MEET, AgentCommand.Meet.class, meet);
-        registry.on(
-                CommandType.LOOK,
-                AgentCommand.ProbeNode.class,
-                new ProbeAddressHandler(peers, addressProbe::identifyRepeatedly));
-        registry.on(CommandType.SURVEY, AgentCommand.CheckMembers.class, forget::survey);
-        registry.on(CommandType.FORGET, AgentCommand.Forget.class, forget);
-        registry.on(CommandType.YIELD, AgentCommand.Yield.class, new YieldHandler(node, unfenced));
-        registry.on(CommandType.RETIRE, AgentCommand.Retire.class, new RetireHandler(node, unfenced));
-        registry.on(CommandType.DISCLAIM, AgentCommand.DropSlotClaims.class, new DisclaimHandler(node));
-        registry.on(CommandType.BUMP_EPOCH, AgentCommand.BumpEpoch.class, new BumpEpochHandler(node, cutoverPause));
-        registry.on(CommandType.ASSIGN_SLOTS, SlotCommand.AssignSlots.class, new AssignSlotsHandler(node, rejoinDelay));
-        addMigrationHandlers(registry, cutoverPause);
-    }
-
-    private void addMigrationHandlers(Registry registry, CutoverPause cutoverPause) {
+    public CommandHandler newHandler(ClientPause pause, NodeCommands unfenced) {
         NodeCommands side = new SideConnection(vertx, options).serving();
         SideConnection firstLane = new SideConnection(vertx, options);
-        NodeCommands slotStateConnection = firstLane.serving();
         SlotLanes lanes = new SlotLanes(vertx, options, firstLane);
-        registry.on(
-                CommandType.TAKE_SLOTS, SlotCommand.TakeSlots.class, new TakeSlotsHandler(node, slotStateConnection));
-        registry.on(CommandType.DISOWN_SLOTS, SlotCommand.DisownSlots.class, new DisownSlotsHandler(node));
-        registry.on(CommandType.SET_SLOTS, SlotCommand.SetSlots.class, new SetSlotsHandler(vertx, node, lanes));
-        registry.on(CommandType.MOVE_KEYS, SlotCommand.MoveKeys.class, new MoveKeysHandler(vertx, options, side, node));
+        CutoverPause cutoverPause = new CutoverPause(pause);
         FinishedCopies finished = new FinishedCopies();
-        SlotCutovers cutovers = new SlotCutovers(vertx, options);
-        registry.on(
-                CommandType.COPY_SLOTS,
-                SlotCommand.CopySlots.class,
-                new CopySlotsHandler(
-                        vertx,
-                        options,
-                        side,
-                        node,
-                        new CopySlotsHandler.CutoverState(cutoverPause, finished, cutovers)));
-        registry.on(
-                CommandType.SWITCH_SLOTS,
-                SlotCommand.CutOverSlots.class,
-                new CutoverHandler(vertx, cutovers, node, cutoverPause));
-        registry.on(
-                CommandType.PURGE_SLOTS,
-                SlotCommand.PurgeSlots.class,
-                new PurgeSlotsHandler(vertx, options, side, lanes));
-        registry.on(
-                CommandType.RESTORE_KEYS,
-                SlotCommand.RestoreKeys.class,
-                new RestoreKeysHandler(vertx, options, side, finished));
-        registry.on(
-                CommandType.SAVE_DATA,
-                SlotCommand.SaveData.class,
-                new SaveDataHandler(vertx, side, options.announced().toString()));
-        registry.on(CommandType.SCAN_SLOTS, SlotCommand.ScanSlots.class, new ScanSlotsHandler(side));
-        registry.on(CommandType.MEASURE_SLOTS, SlotCommand.MeasureSlots.class, new MeasureSlotsHandler(side));
-        OpenSlotsHandler openSlots = new OpenSlotsHandler(node, slotStateConnection);
-        registry.on(CommandType.COUNT_KEYS, SlotCommand.CountKeys.class, openSlots::count);
-        registry.on(CommandType.CLOSE_SLOTS, SlotCommand.CloseSlots.class, openSlots::close);
+        FollowHandler follow = new FollowHandler(node);
+        EraseCommands erase = new EraseCommands(node, unfenced);
+        SlotClaimCommands claims = new SlotClaimCommands(node, firstLane.serving(), rejoinDelay, cutoverPause);
+        OpenSlotsHandler openSlots = new OpenSlotsHandler(node, firstLane.serving());
+        SetSlotsHandler set = new SetSlotsHandler(vertx, node, lanes);
+        MoveKeysHandler move = new MoveKeysHandler(vertx, options, side, node);
+        CutoverHandler cutover = new CutoverHandler(vertx, options, node, cutoverPause);
+        CopySlotsHandler copy = new CopySlotsHandler(vertx, options, side, node, cutover, finished);
+        PurgeSlotsHandler purge = new PurgeSlotsHandler(vertx, options, side, lanes);
+        RestoreKeysHandler restore = new RestoreKeysHandler(vertx, options, side, finished);
+        SaveDataHandler save =
+                new SaveDataHandler(vertx, side, options.announced().toString());
+        ScanSlotsHandler scan = new ScanSlotsHandler(side);
+        MeasureSlotsHandler measure = new MeasureSlotsHandler(side);
+        return (command, validity) -> switch (command.type()) {
+            case FOLLOW -> follow.handle((AgentCommand.Follow) command);
+            case MEET -> members.meet((AgentCommand.Meet) command, validity);
+            case LOOK -> members.probe((AgentCommand.ProbeNode) command);
+            case SURVEY -> members.survey((AgentCommand.CheckMembers) command);
+            case FORGET -> members.forget((AgentCommand.Forget) command);
+            case YIELD -> erase.yieldSlots(validity);
+            case RETIRE -> erase.retire();
+            case ASSIGN_SLOTS -> claims.assign((SlotCommand.AssignSlots) command);
+            case TAKE_SLOTS -> claims.take((SlotCommand.TakeSlots) command, validity);
+            case DISOWN_SLOTS -> claims.disown((SlotCommand.DisownSlots) command, validity);
+            case DISCLAIM -> claims.disclaim((AgentCommand.DropSlotClaims) command, validity);
+            case BUMP_EPOCH -> claims.bumpEpoch((AgentCommand.BumpEpoch) command);
+            case COUNT_KEYS -> openSlots.count((SlotCommand.CountKeys) command);
+            case CLOSE_SLOTS -> openSlots.close((SlotCommand.CloseSlots) command);
+            case SET_SLOTS -> set.handle((SlotCommand.SetSlots) command, validity);
+            case MOVE_KEYS -> move.handle((SlotCommand.MoveKeys) command, validity);
+            case COPY_SLOTS -> copy.handle((SlotCommand.CopySlots) command, validity);
+            case SWITCH_SLOTS -> cutover.handle((SlotCommand.CutOverSlots) command, validity);
+            case PURGE_SLOTS -> purge.handle((SlotCommand.PurgeSlots) command, validity);
+            case RESTORE_KEYS -> restore.handle((SlotCommand.RestoreKeys) command);
+            case SAVE_DATA -> save.handle((SlotCommand.SaveData) command);
+            case SCAN_SLOTS -> scan.handle((SlotCommand.ScanSlots) command, validity);
+            case MEASURE_SLOTS -> measure.handle((SlotCommand.MeasureSlots) command);
+            default ->
+                Future.succeededFuture(
+                        Outcome.failed("the node runs in cluster mode, so it does not support " + command.type()));
+        };
     }
 
     @Override
     public void onState(NodeState state) {
         state.nodeState().ifPresent(this::correctOwnAddress);
-        imports.onNodeState(state);
-    }
-
-    @Override
-    public void stop() {
-        // The handlers connect on demand, and their connections close with the verticle.
+        expireImports(state);
     }
 
     /**
@@ -211,7 +160,32 @@ public final class ClusterDriver implements NodeDriver {
     private void correctOwnAddress(ReportedNodeState nodeState) {
         if (nodeState.configured() && !nodeState.runId().equals(addressCheckedRunId)) {
             addressCheckedRunId = nodeState.runId();
-            meet.correctOwnAddress().onFailure(e -> LOG.debug("Failed to check the node's own address", e));
+            members.correctOwnAddress().onFailure(e -> LOG.debug("Failed to check the node's own address", e));
         }
+    }
+
+    /**
+     * Clears the IMPORTING state of a fenced node's slots when that state {@linkplain ImportExpiry expires}. A migration
+     * that is still running sets the state again.
+     *
+     * <p>Called after every probe.
+     */
+    private void expireImports(NodeState state) {
+        if (expiry.pollDue(state.nodeState(), System.nanoTime())) {
+            node.clusterNodes()
+                    .map(ClusterNodesReply::importedFromOwners)
+                    .filter(slots -> !slots.isEmpty())
+                    .ifPresent(this::clearImportingState);
+        }
+    }
+
+    /**
+     * Uses {@code DELSLOTS}, because {@code SETSLOT … STABLE} would wait for unreachable replicas. Gossip restores the
+     * owner of the slots.
+     */
+    private void clearImportingState(SlotSet slots) {
+        LOG.info("The node is still fenced; clearing the IMPORTING state of slots {}", slots);
+        node.runAndRefresh(SlotRequests.unassign(slots))
+                .onFailure(e -> LOG.debug("Could not clear the IMPORTING state; will retry", e));
     }
 }

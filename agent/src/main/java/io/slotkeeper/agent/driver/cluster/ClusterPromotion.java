@@ -108,15 +108,12 @@ final class ClusterPromotion implements Promotion {
                         ? node.run(meetRequests()).map(meetReplies -> replies)
                         : Future.succeededFuture(replies))
                 .compose(replies -> {
-                    Outcome outcome = verifyPromotion(command.slots(), TakeoverCommands.error(replies))
-                            .markFresh();
+                    Outcome outcome =
+                            verifyPromotion(command.slots(), errorIn(replies)).markFresh();
                     Optional<NodeId> tiedPrimary = before.filter(this::hasEpochTie);
                     return tiedPrimary.isEmpty()
                             ? Future.succeededFuture(outcome)
-                            : node.runAndRefresh(List.of(RedisRequest.of(
-                                            "CLUSTER",
-                                            "FORGET",
-                                            tiedPrimary.get().hex())))
+                            : node.runAndRefresh(List.of(SlotRequests.forget(tiedPrimary.get())))
                                     .map(forgotten -> outcome);
                 })
                 .onSuccess(outcome -> shortenRejoinDelayIfNeeded());
@@ -128,7 +125,7 @@ final class ClusterPromotion implements Promotion {
      */
     private Future<List<NodeReply>> send(
             AgentCommand.Promote command, Optional<Takeover> slots, BooleanSupplier stillAllowed) {
-        if (!mayBeValkey()) {
+        if (!node.is(ReportedNodeState::mayBeValkey)) {
             return node.runAndRefresh(takeOverRequests(command, slots, TAKEOVER));
         }
         return node.runAndRefresh(takeOverRequests(command, slots, UNREPLICATED_TAKEOVER))
@@ -146,17 +143,12 @@ final class ClusterPromotion implements Promotion {
         return takeover(command).isPresent() && stillAllowed.getAsBoolean();
     }
 
-    private boolean mayBeValkey() {
-        return node.is(ReportedNodeState::mayBeValkey);
-    }
-
     /**
      * Shortens the rejoin delay. A node that has long been unable to reach most primaries keeps rejecting writes for
      * seconds after they are back.
      */
     private void shortenRejoinDelayIfNeeded() {
-        boolean refuses = node.is(nodeState -> nodeState.role() == NodeRole.PRIMARY && !nodeState.clusterOk());
-        if (refuses) {
+        if (node.is(view -> view.role() == NodeRole.PRIMARY && !view.clusterOk())) {
             shortenRejoinDelay.run();
         }
     }
@@ -196,8 +188,7 @@ final class ClusterPromotion implements Promotion {
                                 requests.addAll(SlotRequests.set(stateChange.kind(), slot, stateChange.node()))));
         command.formerPrimaries().stream()
                 .filter(this::isClaimUnknown)
-                .forEach(former -> requests.add(
-                        RedisRequest.of("CLUSTER", "FORGET", former.node().hex())));
+                .forEach(former -> requests.add(SlotRequests.forget(former.node())));
         boolean promoted = node.isPrimary();
         if (!promoted && requests.size() > 1) {
             requests.add(0, RedisRequest.MULTI);
@@ -301,12 +292,17 @@ final class ClusterPromotion implements Promotion {
             return Outcome.unknown(
                     "the node replied to the takeover (" + error + ") but did not report its resulting state");
         }
-        Optional<ReportedNodeState> nodeState = node.view();
-        if (nodeState.filter(v -> v.isPrimaryOf(slots)).isPresent()) {
+        if (node.is(view -> view.isPrimaryOf(slots))) {
             return Outcome.DONE;
         }
-        boolean primary = nodeState.filter(v -> v.role() == NodeRole.PRIMARY).isPresent();
-        String state = primary ? "it owns none of the slots " + slots.abbreviated() : "it is not a primary";
+        String state = node.isPrimary() ? "it owns none of the slots " + slots.abbreviated() : "it is not a primary";
         return Outcome.failed("the node was not promoted: " + (error.isEmpty() ? state : error + "; " + state));
+    }
+
+    /** Returns the first error; empty if there is none. In a transaction, the takeover's error is inside the {@code EXEC} array. */
+    private static String errorIn(List<NodeReply> replies) {
+        return NodeReply.firstError(replies)
+                .or(() -> NodeReply.firstError(replies.getLast().elements()))
+                .orElse("");
     }
 }

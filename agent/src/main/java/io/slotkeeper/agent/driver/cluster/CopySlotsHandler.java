@@ -5,8 +5,6 @@ import io.slotkeeper.agent.copy.DisconnectTracker;
 import io.slotkeeper.agent.copy.ManualMigrationCleaner;
 import io.slotkeeper.agent.copy.ShutdownCheck;
 import io.slotkeeper.agent.copy.SlotCopy;
-import io.slotkeeper.agent.copy.SlotCutovers;
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
@@ -26,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Copies slots to another node, running one copy at a time; see {@link SlotCopy}. */
-final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
+final class CopySlotsHandler {
 
     private final Vertx vertx;
     private final AgentOptions options;
@@ -35,26 +33,28 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
     private final CutoverPause pause;
     private final ManualMigrationCleaner manuallyOpened;
     private final FinishedCopies finished;
-    private final SlotCutovers cutovers;
+    private final CutoverHandler cutovers;
     private final DisconnectTracker disconnects = new DisconnectTracker();
     private Optional<SlotCopy> copy = Optional.empty();
 
-    /** The state that a copy shares with the commands that follow it. */
-    record CutoverState(CutoverPause pause, FinishedCopies finished, SlotCutovers cutovers) {}
-
-    CopySlotsHandler(Vertx vertx, AgentOptions options, NodeCommands node, NodeWatch watch, CutoverState cutoverState) {
+    CopySlotsHandler(
+            Vertx vertx,
+            AgentOptions options,
+            NodeCommands node,
+            NodeWatch watch,
+            CutoverHandler cutovers,
+            FinishedCopies finished) {
         this.vertx = vertx;
         this.options = options;
         this.node = node;
         this.watch = watch;
-        this.pause = cutoverState.pause();
+        this.pause = cutovers.pause();
         this.manuallyOpened = new ManualMigrationCleaner(vertx, options, node);
-        this.finished = cutoverState.finished();
-        this.cutovers = cutoverState.cutovers();
+        this.finished = finished;
+        this.cutovers = cutovers;
     }
 
-    @Override
-    public Future<Outcome> handle(SlotCommand.CopySlots command, Validity validity) {
+    Future<Outcome> handle(SlotCommand.CopySlots command, Validity validity) {
         String conflict = pause.conflictWith(command.slots());
         if (!conflict.isEmpty()) {
             return Future.succeededFuture(Outcome.failed(conflict));
@@ -189,7 +189,7 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
 
     /** Returns the outcome of a copy step. A copy changes nothing in the node report, so no refresh is needed. */
     private static Outcome progressOutcome(SlotCopy copy, boolean complete) {
-        return Outcome.DONE.markFresh().withStats(copy.stats(complete));
+        return Outcome.DONE_FRESH.withStats(copy.stats(complete));
     }
 
     /**

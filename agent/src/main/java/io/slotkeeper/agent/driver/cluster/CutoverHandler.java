@@ -1,8 +1,7 @@
 package io.slotkeeper.agent.driver.cluster;
 
+import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.SlotCutover;
-import io.slotkeeper.agent.copy.SlotCutovers;
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
@@ -11,6 +10,7 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
@@ -18,9 +18,11 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 
 /** Performs the cutover: transfers ownership of the copied slots to another node and resumes the paused writes. */
-final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
+final class CutoverHandler {
     /** The maximum number of polls while waiting for gossip. Each poll takes about a millisecond. */
     private static final int MAX_GOSSIP_POLLS = 1000;
 
@@ -31,25 +33,30 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
     private static final long EPOCH_TIMEOUT_NANOS = 600_000_000;
 
     private static final long EPOCH_POLL_MILLIS = 10;
-    private static final RedisRequest CLUSTER_INFO = RedisRequest.of("CLUSTER", "INFO");
+    /** How long a prepared cutover is kept: longer than most copies, and shorter than the idle timeouts of networks. */
+    private static final long MAX_IDLE_MILLIS = 10_000;
 
     private final Vertx vertx;
-    private final SlotCutovers cutovers;
     private final NodeWatch node;
     private final CutoverPause pause;
+    private final AgentOptions options;
+    private Optional<Prepared> prepared = Optional.empty();
 
-    CutoverHandler(Vertx vertx, SlotCutovers cutovers, NodeWatch node, CutoverPause pause) {
+    CutoverHandler(Vertx vertx, AgentOptions options, NodeWatch node, CutoverPause pause) {
         this.vertx = vertx;
-        this.cutovers = cutovers;
+        this.options = options;
         this.node = node;
         this.pause = pause;
     }
 
-    @Override
-    public Future<Outcome> handle(SlotCommand.CutOverSlots command, Validity validity) {
+    CutoverPause pause() {
+        return pause;
+    }
+
+    Future<Outcome> handle(SlotCommand.CutOverSlots command, Validity validity) {
         Future<SlotCutover> open = command.sourceOnly()
-                ? cutovers.openSourceOnly(command.slots(), command.target())
-                : cutovers.open(command.slots(), command.target());
+                ? create(command.slots(), command.target()).openSourceOnly()
+                : open(command.slots(), command.target());
         return open.compose(cutover -> execute(cutover, command, validity).eventually(cutover::close))
                 .otherwise(e -> Outcome.failed(e.getMessage()));
     }
@@ -75,7 +82,7 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
      * epoch until they learn of each other.
      */
     private Future<Void> raiseTargetEpoch(SlotCutover cutover, NodeId target, long deadlineNanos) {
-        return node.run(CLUSTER_INFO).compose(info -> {
+        return node.run(SlotRequests.CLUSTER_INFO).compose(info -> {
             long sourceEpoch = info.info().number("cluster_my_epoch", Long.MAX_VALUE);
             return cutover.raiseEpoch().compose(epoch -> {
                 if (epoch > sourceEpoch) {
@@ -150,5 +157,56 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
         return node.clusterNodes()
                 .map(nodes -> SlotRequests.otherNodes(nodes, owner))
                 .orElse(List.of());
+    }
+
+    private record Prepared(SlotCutover cutover, Future<SlotCutover> open, long expiryTimer) {}
+
+    /**
+     * Opens a {@link SlotCutover} ahead of time, while the keys are still being copied. Otherwise the write pause would also
+     * include the connections, the handshakes and one command for each slot. This is only an optimization: a cutover that
+     * is not prepared is opened on demand.
+     *
+     * @param slots the slots that are likely to change their owner next
+     */
+    void prepare(SlotSet slots, Endpoint target) {
+        if (prepared.filter(next -> next.cutover().matches(slots, target)).isEmpty()) {
+            discard();
+            SlotCutover cutover = create(slots, target);
+            prepared = Optional.of(
+                    new Prepared(cutover, cutover.open(), vertx.setTimer(MAX_IDLE_MILLIS, old -> discard())));
+        }
+    }
+
+    /** Returns a cutover whose two nodes have just replied. The caller must close it. */
+    private Future<SlotCutover> open(SlotSet slots, Endpoint target) {
+        boolean ready = prepared.filter(next ->
+                        next.cutover().matches(slots, target) && next.open().succeeded())
+                .isPresent();
+        if (!ready) {
+            discard();
+            return create(slots, target).open();
+        }
+        // Do not retry after a timeout: paused writes must not wait twice for a hung node.
+        return removePrepared()
+                .orElseThrow()
+                .checkConnections()
+                .recover(failure -> failure instanceof TimeoutException
+                        ? Future.failedFuture(failure)
+                        : create(slots, target).open());
+    }
+
+    private SlotCutover create(SlotSet slots, Endpoint target) {
+        return new SlotCutover(vertx, options, slots, target);
+    }
+
+    private void discard() {
+        removePrepared().ifPresent(SlotCutover::close);
+    }
+
+    private Optional<SlotCutover> removePrepared() {
+        Optional<Prepared> taken = prepared;
+        prepared = Optional.empty();
+        taken.ifPresent(next -> vertx.cancelTimer(next.expiryTimer()));
+        return taken.map(Prepared::cutover);
     }
 }

@@ -1,8 +1,7 @@
 package io.slotkeeper.agent.driver.cluster;
 
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Validity;
+import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -12,50 +11,49 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Makes the node a replica of a primary that it already knows. */
-final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
+record FollowHandler(NodeWatch node) {
     /** Advances the replication offset by waiting 1 ms for more replicas than exist. */
     private static final List<RedisRequest> ADVANCE_OFFSET =
             List.of(RedisRequest.UNPAUSE, RedisRequest.of("WAIT", "1000", "1"));
 
-    private final NodeWatch node;
-    private final MislabeledReplica mislabeled;
+    private static final String ALLOW_REPLICA_MIGRATION = "cluster-allow-replica-migration";
 
-    FollowHandler(NodeWatch node) {
-        this.node = node;
-        this.mislabeled = new MislabeledReplica(node);
-    }
+    /**
+     * The number of slots to try. A slot that holds keys cannot be handed over, and Redis 8 does not report which slots
+     * do.
+     */
+    private static final int MAX_ATTEMPTS = 32;
 
-    @Override
-    public Future<Outcome> handle(AgentCommand.Follow command, Validity validity) {
+    Future<Outcome> handle(AgentCommand.Follow command) {
         return node.refresh().compose(read -> {
             if (follows(command.primary())) {
-                return Future.succeededFuture(Outcome.DONE.markFresh());
+                return Future.succeededFuture(Outcome.DONE_FRESH);
             }
             Optional<String> obstacle = obstacle(command.primary());
             return obstacle.isPresent()
-                    ? Future.succeededFuture(Outcome.failed(obstacle.get()).markFresh())
+                    ? Future.succeededFuture(Outcome.failedFresh(obstacle.get()))
                     : follow(command.primary());
         });
     }
 
     private Future<Outcome> follow(NodeId primary) {
-        if (mislabeled.isMislabeled()) {
-            return mislabeled
-                    .follow(primary)
+        if (isMislabeled()) {
+            return followByHandOver(primary)
                     .map(
                             tried -> verifyFollows(
                                     primary,
                                     "it is replicating but lists itself as a primary, which is a server bug; restart the node"));
         }
         // A primary gets here only if it was just seen without slots and keys.
-        boolean isPrimary = node.isPrimary();
-        return (isPrimary ? forceFullSync() : Future.succeededFuture(""))
+        return (node.isPrimary() ? forceFullSync() : Future.succeededFuture(""))
                 .compose(refusal -> refusal.isEmpty()
                         ? replicate(primary)
                         : Future.succeededFuture(verifyFollows(primary, refusal)));
@@ -116,45 +114,88 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
 
     private Outcome verifyFollows(NodeId primary, String error) {
         if (follows(primary)) {
-            return Outcome.DONE.markFresh();
+            return Outcome.DONE_FRESH;
         }
         String reason = error.isEmpty() ? "it has a different primary after CLUSTER REPLICATE" : error;
-        return Outcome.failed("the node did not become a replica of " + primary.abbreviated() + ": " + reason)
-                .markFresh();
+        return Outcome.failedFresh("the node did not become a replica of " + primary.abbreviated() + ": " + reason);
     }
 
     private boolean follows(NodeId primary) {
-        return node.view()
-                .filter(nodeState -> nodeState.role() == NodeRole.REPLICA)
-                .flatMap(ReportedNodeState::primary)
-                .filter(primary::equals)
-                .isPresent();
+        return node.is(view -> view.role() == NodeRole.REPLICA && view.primary().equals(Optional.of(primary)));
     }
 
     private Optional<String> obstacle(NodeId primary) {
-        Optional<ReportedNodeState> nodeState = node.view();
-        Optional<ClusterNodesReply> nodes = node.clusterNodes();
-        if (nodeState.isEmpty() || nodes.isEmpty()) {
-            return Optional.of(
-                    "the node cannot be used: " + node.state().problem().text());
+        if (node.view().isEmpty() || node.clusterNodes().isEmpty()) {
+            return Optional.of(node.unusableMessage());
         }
-        if (nodeState.get().id().equals(primary)) {
+        ReportedNodeState view = node.view().get();
+        if (view.id().equals(primary)) {
             return Optional.of("the node cannot be a replica of itself; choose another primary");
         }
-        if (nodes.get().node(primary).isEmpty()) {
+        if (node.clusterNode(primary).isEmpty()) {
             return Optional.of("the node does not know " + primary.abbreviated()
                     + " yet; retry after CLUSTER MEET has connected them");
         }
-        if (nodeState.get().role() == NodeRole.PRIMARY
-                && !nodeState.get().slots().isEmpty()) {
-            return Optional.of("the node is a primary and owns slots "
-                    + nodeState.get().slots().abbreviated()
+        if (view.role() == NodeRole.PRIMARY && (!view.slots().isEmpty() || view.keys() > 0)) {
+            String held = view.slots().isEmpty()
+                    ? "holds " + view.keys() + " keys"
+                    : "owns slots " + view.slots().abbreviated();
+            return Optional.of("the node is a primary and " + held
                     + "; a primary can become a replica only without slots and keys");
         }
-        if (nodeState.get().role() == NodeRole.PRIMARY && nodeState.get().keys() > 0) {
-            return Optional.of("the node is a primary and holds "
-                    + nodeState.get().keys() + " keys; a primary can become a replica only without slots and keys");
-        }
         return Optional.empty();
+    }
+
+    /** Returns whether the node was a replica that listed itself as a primary without slots at the last probe. */
+    private boolean isMislabeled() {
+        return node.isReplica()
+                && node.clusterNodes()
+                        .map(ClusterNodesReply::myself)
+                        .filter(self ->
+                                self.flags().contains("master") && self.slots().isEmpty())
+                        .isPresent();
+    }
+
+    /**
+     * Repairs a replica that lists itself as a primary without slots while it keeps replicating. Redis 7.2 and 8 enter this
+     * state when a node that they knew as a primary announces that it is their replica.
+     *
+     * <p>Such a node rejects {@code CLUSTER REPLICATE} because it has keys, and rejects a takeover because of its role.
+     * However, a primary that hands over its last slot becomes a replica of the new owner and keeps its keys. The node
+     * therefore takes a slot and hands it over in one transaction, which no other node sees. Gossip then restores the
+     * slot's real owner.
+     *
+     * <p>Makes the node a replica of a primary that it knows. The node stays unchanged if every slot that is tried holds
+     * keys.
+     */
+    private Future<Void> followByHandOver(NodeId primary) {
+        Future<Void> attempts = Future.succeededFuture();
+        for (int slot : slotsToTry(primary)) {
+            attempts = attempts.compose(before ->
+                    isMislabeled() ? node.runAndRefresh(handOver(slot, primary)).mapEmpty() : Future.succeededFuture());
+        }
+        return attempts;
+    }
+
+    /** Returns the slots to try, starting with those of other shards. */
+    private int[] slotsToTry(NodeId primary) {
+        SlotSet own = node.clusterNode(primary).map(ClusterNodeLine::slots).orElse(SlotSet.empty());
+        return IntStream.concat(SlotSet.all().minus(own).stream(), own.stream())
+                .limit(MAX_ATTEMPTS)
+                .toArray();
+    }
+
+    private List<RedisRequest> handOver(int slot, NodeId primary) {
+        boolean allowed = node.is(nodeState -> nodeState.config().allowsMigration());
+        RedisRequest unassign = SlotRequests.disown(slot);
+        return List.of(
+                RedisRequest.MULTI,
+                RedisRequest.configSet(ALLOW_REPLICA_MIGRATION, "yes"),
+                unassign,
+                RedisRequest.of("CLUSTER", "ADDSLOTS").arg(slot),
+                SlotRequests.setOwner(slot, primary),
+                unassign,
+                RedisRequest.configSet(ALLOW_REPLICA_MIGRATION, allowed ? "yes" : "no"),
+                RedisRequest.EXEC);
     }
 }

@@ -4,6 +4,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
+import io.slotkeeper.agent.slots.SlotRequests;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -32,7 +33,6 @@ final class RejoinDelayShortener {
 
     private static final long MAX_WAIT_NANOS = 2_500_000_000L;
     private static final long POLL_MILLIS = 20;
-    private static final RedisRequest CLUSTER_INFO = RedisRequest.of("CLUSTER", "INFO");
 
     private final Vertx vertx;
     private final NodeWatch node;
@@ -87,7 +87,7 @@ final class RejoinDelayShortener {
     }
 
     private Future<Void> awaitWritable(long since) {
-        return node.run(CLUSTER_INFO).compose(info -> {
+        return node.run(SlotRequests.CLUSTER_INFO).compose(info -> {
             boolean writable =
                     !info.isError() && info.info().text("cluster_state").equals("ok");
             return writable || System.nanoTime() - since > MAX_WAIT_NANOS

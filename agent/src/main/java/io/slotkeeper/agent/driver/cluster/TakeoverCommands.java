@@ -1,6 +1,5 @@
 package io.slotkeeper.agent.driver.cluster;
 
-import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.slots.SlotRequests;
@@ -11,7 +10,6 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Orders a takeover and the commands that give the replica additional slots.
@@ -75,23 +73,5 @@ final class TakeoverCommands {
                         .union(slots.slotsWithoutState(nodeState.anomalies().open()))
                         .union(slots.misattributedSlots())
                 : slots.awaitedSlots();
-    }
-
-    /**
-     * Returns the first error among the replies; empty if there is none. In a transaction, the takeover's error is
-     * inside the {@code EXEC} array.
-     */
-    static String error(List<NodeReply> replies) {
-        for (NodeReply reply : replies) {
-            if (reply.isError()) {
-                return reply.error();
-            }
-        }
-        NodeReply exec = replies.getLast();
-        return IntStream.range(0, exec.size())
-                .mapToObj(i -> exec.element(i).error())
-                .filter(text -> !text.isEmpty())
-                .findFirst()
-                .orElse("");
     }
 }

@@ -26,7 +26,6 @@ final class FencedClients {
 
     private final WatchedNode node;
     private final NodeSettings settings;
-    private final OrdinaryClients clients;
     /** The server's count of rejected writes at the last check during this fence. */
     private long rejected = UNKNOWN;
 
@@ -37,7 +36,6 @@ final class FencedClients {
     FencedClients(WatchedNode node, NodeSettings settings) {
         this.node = node;
         this.settings = settings;
-        this.clients = new OrdinaryClients(node);
     }
 
     /** Called after every probe. */
@@ -73,7 +71,7 @@ final class FencedClients {
                 .sum();
         return before == UNKNOWN || rejected <= before
                 ? Future.succeededFuture()
-                : clients.closeWhile(this::isFencedPrimary)
+                : OrdinaryClients.closeWhile(node, this::isFencedPrimary)
                         .onSuccess(this::logOnce)
                         .mapEmpty();
     }

@@ -4,9 +4,10 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.PeerConnections;
-import io.slotkeeper.agent.driver.ProbeAddressHandler;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.driver.ShardAddresses;
+import io.slotkeeper.agent.handler.CommandHandler;
+import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -20,7 +21,7 @@ import io.slotkeeper.bus.RedisPing;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -38,6 +39,7 @@ public final class StandaloneDriver implements NodeDriver {
     private final NodeSettings settings;
     private final NodeWatch node;
     private final NodeId addressId;
+    private final Promotion promotion;
     private final SentinelHellos sentinels = new SentinelHellos();
     private final Subscription hellos;
     private final FencedClients fencedClients;
@@ -56,18 +58,9 @@ public final class StandaloneDriver implements NodeDriver {
                 NodeId.ofAddress(options.announced().host(), options.announced().port());
         this.hellos = new Subscription(
                 vertx, options, SentinelHellos.CHANNEL, message -> sentinels.onMessage(message, System.nanoTime()));
+        this.promotion = new StandalonePromotion(node, this::replication);
         this.fencedClients = new FencedClients(node, settings);
         this.probe = new StandaloneProbe(NodeId.ofAgent(options.name()), addresses);
-    }
-
-    @Override
-    public NodeWatch node() {
-        return node;
-    }
-
-    @Override
-    public boolean isStandalone() {
-        return true;
     }
 
     @Override
@@ -117,18 +110,13 @@ public final class StandaloneDriver implements NodeDriver {
     }
 
     @Override
-    public int busPort() {
-        return 0;
-    }
-
-    @Override
     public Future<Boolean> canSaveRole() {
         return Future.succeededFuture(true);
     }
 
     @Override
     public Promotion promotion() {
-        return new StandalonePromotion(node, this::replication);
+        return promotion;
     }
 
     @Override
@@ -148,23 +136,27 @@ public final class StandaloneDriver implements NodeDriver {
     }
 
     @Override
-    public void addHandlers(Registry registry, ClientPause pause, NodeCommands unfenced) {
+    public CommandHandler newHandler(ClientPause pause, NodeCommands unfenced) {
         RedisPing ping = new RedisPing(vertx);
-        registry.on(
-                CommandType.REPLICATE,
-                AgentCommand.Replicate.class,
-                new ReplicateHandler(vertx, node, pause, addresses));
-        registry.on(
-                CommandType.RETIRE, AgentCommand.Retire.class, new DetachHandler(node, this::replication, this::fence));
-        registry.on(
-                CommandType.LOOK,
-                AgentCommand.ProbeNode.class,
-                new ProbeAddressHandler(
-                        new PeerConnections(vertx, options),
-                        probe -> ping.withConnectTimeout(probe.connectMillis())
-                                .probeStandalone(
-                                        probe.node().host(), probe.node().port())
-                                .otherwise(Presence.NO_REPLY)));
+        RoleCommands roles = new RoleCommands(vertx, node, pause, addresses);
+        PeerConnections peers = new PeerConnections(vertx, options);
+        return (command, validity) -> switch (command.type()) {
+            case REPLICATE -> roles.replicate((AgentCommand.Replicate) command, validity);
+            case RETIRE -> roles.retire(this::replication, this::fence);
+            case LOOK -> probePeer((AgentCommand.ProbeNode) command, ping, peers);
+            default ->
+                Future.succeededFuture(
+                        Outcome.failed("the node runs without cluster mode and has no slots, so it does not support "
+                                + command.type()));
+        };
+    }
+
+    private static Future<Outcome> probePeer(AgentCommand.ProbeNode command, RedisPing ping, PeerConnections peers) {
+        Endpoint peer = command.node();
+        return ping.withConnectTimeout(command.connectMillis())
+                .probeStandalone(peer.host(), peer.port())
+                .otherwise(Presence.NO_REPLY)
+                .compose(found -> peers.describe(peer, found));
     }
 
     @Override

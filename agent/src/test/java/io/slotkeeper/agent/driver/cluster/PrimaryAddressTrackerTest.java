@@ -2,6 +2,7 @@ package io.slotkeeper.agent.driver.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.driver.cluster.ClusterProbe.PrimaryAddressTracker;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.core.map.NodeId;

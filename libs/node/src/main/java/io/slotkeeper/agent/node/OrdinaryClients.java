@@ -14,8 +14,6 @@ public final class OrdinaryClients {
     /** The server scans all its clients for each {@code CLIENT KILL}, so a longer pipeline would delay heartbeats. */
     private static final int BATCH_SIZE = 100;
 
-    private final NodeCommands node;
-
     /**
      * The result of closing the connections.
      *
@@ -24,15 +22,14 @@ public final class OrdinaryClients {
      */
     public record Result(boolean interrupted, String refusal) {}
 
-    public OrdinaryClients(NodeCommands node) {
-        this.node = node.serving();
-    }
+    private OrdinaryClients() {}
 
     /** Closes the connections. Checks the condition before each batch, because the node may serve again at any time. */
-    public Future<Result> closeWhile(BooleanSupplier condition) {
-        return node.run(LIST_CLIENTS)
+    public static Future<Result> closeWhile(NodeCommands node, BooleanSupplier condition) {
+        return node.serving()
+                .run(LIST_CLIENTS)
                 .compose(list ->
-                        list.isError() ? refused(list.error()) : close(ordinaryClients(list.text()), condition));
+                        list.isError() ? refused(list.error()) : close(node, ordinaryClients(list.text()), condition));
     }
 
     /** Returns the IDs of the connections to close, from the reply to {@code CLIENT LIST TYPE normal}. */
@@ -52,7 +49,7 @@ public final class OrdinaryClients {
                 .orElse("");
     }
 
-    private Future<Result> close(List<String> ids, BooleanSupplier condition) {
+    private static Future<Result> close(NodeCommands node, List<String> ids, BooleanSupplier condition) {
         boolean interrupted = !condition.getAsBoolean();
         if (interrupted || ids.isEmpty()) {
             return Future.succeededFuture(new Result(interrupted, ""));
@@ -61,10 +58,11 @@ public final class OrdinaryClients {
         List<RedisRequest> kills = ids.subList(0, count).stream()
                 .map(id -> RedisRequest.of("CLIENT", "KILL", "ID", id, "SKIPME", "yes"))
                 .toList();
-        return node.run(kills)
+        return node.serving()
+                .run(kills)
                 .compose(replies -> NodeReply.firstError(replies)
                         .map(OrdinaryClients::refused)
-                        .orElseGet(() -> close(ids.subList(count, ids.size()), condition)));
+                        .orElseGet(() -> close(node, ids.subList(count, ids.size()), condition)));
     }
 
     private static Future<Result> refused(String error) {

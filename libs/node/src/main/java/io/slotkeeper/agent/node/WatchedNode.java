@@ -71,4 +71,9 @@ public interface WatchedNode extends NodeCommands {
     default Optional<ClusterNodeLine> clusterNode(NodeId id) {
         return clusterNodes().flatMap(nodes -> nodes.node(id));
     }
+
+    /** Returns the failure message for a command that needs a {@link #view} while there is none. */
+    default String unusableMessage() {
+        return "the node cannot be used: " + state().problem().text();
+    }
 }

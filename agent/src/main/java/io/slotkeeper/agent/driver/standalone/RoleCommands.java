@@ -1,11 +1,13 @@
 package io.slotkeeper.agent.driver.standalone;
 
 import io.slotkeeper.agent.driver.ClientPause;
+import io.slotkeeper.agent.driver.Erasure;
 import io.slotkeeper.agent.driver.ShardAddresses;
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
+import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.bus.HostNames;
@@ -21,35 +23,36 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Makes the node a replica. The clients of a former primary are disconnected while its writes are still paused, so that
- * they look up the new primary instead of getting {@code READONLY}. The agent's other connections close too, and reopen
- * on demand. The pause ends only once the node is a replica.
- */
-final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
-    static final List<RedisRequest> DISCONNECT_CLIENTS = List.of(
+/** Attaches a server without cluster mode to a primary, and removes it from its group. */
+final class RoleCommands {
+    private static final List<RedisRequest> DISCONNECT_CLIENTS = List.of(
             RedisRequest.of("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes"),
             RedisRequest.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"));
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicateHandler.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RoleCommands.class);
 
     private final Vertx vertx;
     private final ShardAddresses addresses;
     private final WatchedNode node;
     private final ClientPause pause;
 
-    ReplicateHandler(Vertx vertx, WatchedNode node, ClientPause pause, ShardAddresses addresses) {
+    RoleCommands(Vertx vertx, WatchedNode node, ClientPause pause, ShardAddresses addresses) {
         this.vertx = vertx;
         this.addresses = addresses;
         this.node = node;
         this.pause = pause;
     }
 
-    @Override
-    public Future<Outcome> handle(AgentCommand.Replicate command, Validity validity) {
+    /**
+     * Makes the node a replica. The clients of a former primary are disconnected while its writes are still paused, so that
+     * they look up the new primary instead of getting {@code READONLY}. The agent's other connections close too, and reopen
+     * on demand. The pause ends only once the node is a replica.
+     */
+    Future<Outcome> replicate(AgentCommand.Replicate command, Validity validity) {
         return HostNames.SYSTEM
                 .addressOf(vertx, command.primary().host())
                 .compose(
@@ -81,13 +84,11 @@ final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
                 return Future.succeededFuture(
                         notFollowing(primary, replies.get(0)).markFresh());
             }
-            replies.stream()
-                    .filter(NodeReply::isError)
-                    .findFirst()
+            NodeReply.firstError(replies)
                     .ifPresent(refusal -> LOG.warn(
                             "Cannot disconnect the clients of this former primary, so they may keep getting READONLY."
                                     + " Allow the agent's user to run CLIENT KILL. The server replied: {}",
-                            refusal.error()));
+                            refusal));
             return pause.resume(new AgentCommand.ResumeWrites(false), validity);
         });
     }
@@ -103,5 +104,43 @@ final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
         return node.freshView()
                 .flatMap(ReportedNodeState::primary)
                 .equals(Optional.of(NodeId.ofAddress(primary.host(), primary.port())));
+    }
+
+    /**
+     * Removes the node from its group and empties it. A primary with keys is left unchanged, because it may hold the only
+     * copy of that data. The emptied node is fenced, because it would otherwise accept the writes of misdirected clients.
+     */
+    Future<Outcome> retire(Supplier<InfoReply> replication, Supplier<List<RedisRequest>> fence) {
+        return node.refresh()
+                .compose(read -> obstacle(replication.get())
+                        .map(reason -> Future.succeededFuture(Outcome.failedFresh(reason)))
+                        .orElseGet(() -> detach(fence.get())));
+    }
+
+    private Optional<String> obstacle(InfoReply replication) {
+        Optional<ReportedNodeState> nodeState = node.freshView();
+        if (nodeState.isEmpty()) {
+            return Optional.of("the node is not serving commands: it is busy, loading or unusable");
+        }
+        if (nodeState.get().role() == NodeRole.PRIMARY && nodeState.get().keys() > 0) {
+            return Optional.of(Erasure.holdsKeysMessage(nodeState.get()));
+        }
+        return replication.hasReplicas()
+                ? Optional.of("the node has replicas, which would lose their keys too")
+                : Optional.empty();
+    }
+
+    /** Uses one pipeline, so that no client writes between the steps. */
+    private Future<Outcome> detach(List<RedisRequest> fence) {
+        List<RedisRequest> requests = new ArrayList<>(
+                List.of(StandalonePromotion.STOP_REPLICATING, RedisRequest.configSet(NodeSettings.MIN_REPLICAS, "0")));
+        int first = requests.size();
+        requests.addAll(Erasure.COMMANDS);
+        requests.addAll(fence);
+        requests.addAll(DISCONNECT_CLIENTS);
+        return node.runAndRefresh(requests)
+                .map(replies -> replies.get(0).isError()
+                        ? Outcome.ofReplies(replies).markFresh()
+                        : Erasure.outcome(replies.subList(first, first + Erasure.COMMANDS.size())));
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a certificate that the other nodes would reject is detected before a node loads it. */
-class CertificateValidatorTest {
+class CertificateRenewalTest {
     @TempDir
     Path directory;
 
@@ -54,6 +54,6 @@ class CertificateValidatorTest {
 
     private static Optional<String> problem(Path caFile, Certificates certificates) throws IOException {
         TlsIdentity identity = new TlsIdentity(certificates.certificate(), certificates.key());
-        return CertificateValidator.findProblem(new RedisTls(caFile, Optional.of(identity)));
+        return CertificateRenewal.findProblem(new RedisTls(caFile, Optional.of(identity)));
     }
 }
