@@ -1,9 +1,10 @@
 package io.slotkeeper.agent.copy;
 
-import io.slotkeeper.agent.node.Credentials;
+import io.slotkeeper.agent.copy.MigrationSockets.Connection;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.Pipeline;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.resp.RespWriter;
@@ -16,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,38 +43,32 @@ final class ChangeFollower {
 
     private final Vertx vertx;
     private final NodeCommands node;
-    private final Supplier<Future<NetSocket>> connect;
-    private final Optional<Credentials> credentials;
     private final ChangeScanner scanner;
     private final Consumer<String> failureListener;
-    private Runnable progressListener = () -> {};
     private Optional<NetSocket> socket = Optional.empty();
     private String replicationId = "";
     private long startOffset;
     private boolean closed;
+    private final MigrationSockets sockets;
+    private final Runnable progressListener;
 
     /**
-     * @param connect opens a connection to the node
+     * @param progressListener runs whenever more of the stream has been read
      * @param failureListener receives the reason if the stream fails after {@link #open} has succeeded
      */
     ChangeFollower(
             Vertx vertx,
             NodeCommands node,
-            Supplier<Future<NetSocket>> connect,
-            Optional<Credentials> credentials,
+            MigrationSockets sockets,
             ChangeScanner.Changes changes,
+            Runnable progressListener,
             Consumer<String> failureListener) {
         this.vertx = vertx;
         this.node = node;
-        this.connect = connect;
-        this.credentials = credentials;
+        this.sockets = sockets;
+        this.progressListener = progressListener;
         this.scanner = new ChangeScanner(changes);
         this.failureListener = failureListener;
-    }
-
-    /** Sets the callback that runs whenever more of the stream has been read. */
-    void onProgress(Runnable listener) {
-        progressListener = listener;
     }
 
     /** Returns the replication offset up to which all changes have been read. */
@@ -101,8 +95,7 @@ final class ChangeFollower {
      * {@code PSYNC}.
      */
     private Future<InfoReply> awaitBacklog(int polls) {
-        return node.run(RedisRequest.INFO_REPLICATION).compose(reply -> {
-            InfoReply info = reply.info();
+        return node.info("replication").compose(info -> {
             if (info.number("repl_backlog_active", 0) == 1) {
                 return Future.succeededFuture(info);
             }
@@ -121,9 +114,8 @@ final class ChangeFollower {
         return node.run(List.of(
                         RedisRequest.configGet(NodeSettings.SYNC_DELAY),
                         RedisRequest.configSet(NodeSettings.SYNC_DELAY, SYNC_DELAY_SECONDS)))
-                .compose(replies -> connect.get()
-                        .compose(asking -> handshake(asking)
-                                .compose(ready -> asking.write(psyncRequest("?", -1)))
+                .compose(replies -> connect()
+                        .compose(asking -> requestSync(asking, "?", -1)
                                 .compose(sent -> awaitBacklog(1))
                                 .eventually(asking::close))
                         .eventually(() -> node.run(RedisRequest.configSet(
@@ -131,26 +123,22 @@ final class ChangeFollower {
                                 replies.get(0).element(1).text()))));
     }
 
-    /**
-     * Logs in and waits for the replies, because the node accepts {@code PSYNC} only on a connection without pending
-     * replies.
-     */
-    private Future<Void> handshake(NetSocket socket) {
-        return RawCommands.logInToSource(socket, credentials, "REPLCONF", "capa", "eof", "capa", "psync2");
+    /** Logs in and waits for the replies, because the node accepts {@code PSYNC} only on a connection without pending replies. */
+    private Future<NetSocket> connect() {
+        return sockets.toSource(RedisRequest.of("REPLCONF", "capa", "eof", "capa", "psync2"))
+                .map(Connection::takeSocket);
     }
 
-    private static Buffer psyncRequest(String requestedId, long offset) {
-        return RawCommands.bufferOf(new RespWriter().command("PSYNC", requestedId, Long.toString(offset)));
+    private static Future<Void> requestSync(NetSocket socket, String requestedId, long offset) {
+        return Pipeline.write(socket, new RespWriter().command("PSYNC", requestedId, Long.toString(offset)));
     }
 
     private Future<Void> follow() {
-        return connect.get().compose(connection -> {
-            socket = Optional.of(connection);
-            return handshake(connection).compose(ready -> following(connection));
-        });
+        return connect().compose(this::following);
     }
 
     private Future<Void> following(NetSocket connection) {
+        socket = Optional.of(connection);
         Promise<Void> following = Promise.promise();
         Buffer replies = Buffer.buffer();
         connection.handler(chunk -> {
@@ -162,7 +150,7 @@ final class ChangeFollower {
         });
         connection.exceptionHandler(e -> LOG.debug("The replication stream connection failed", e));
         connection.closeHandler(end -> onDisconnect(following));
-        return connection.write(psyncRequest(replicationId, offset() + 1)).compose(asked -> following.future());
+        return requestSync(connection, replicationId, offset() + 1).compose(asked -> following.future());
     }
 
     private void onPsyncReply(Buffer replies, Promise<Void> following) {
@@ -173,7 +161,7 @@ final class ChangeFollower {
             read(replies.getBuffer(end + 1, replies.length()));
         } else if (end >= 0) {
             String error = text.substring(0, end).strip().replaceFirst("^-", "");
-            following.tryFail(SourceErrors.describe(
+            following.tryFail(MigrationErrors.ofSource(
                     "continue its replication stream (PSYNC)",
                     CommandRefusal.isIn(error) ? error : error.split(" ", 2)[0]));
             close();

@@ -8,12 +8,14 @@ import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.SlotCommand.CopySlots.Evictions;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +31,8 @@ final class KeyInspector {
     private static final int FREE_MEMORY_DIVISOR = 4;
     /** The memory that stays free on the source. It is small, because a migration relieves that node. */
     private static final long SOURCE_RESERVE_BYTES = 256 << 10;
+
+    private static final String TIME_SERIES_TYPE = "TSDB-TYPE";
 
     private final NodeCommands source;
     private final NodeCommands target;
@@ -70,9 +74,10 @@ final class KeyInspector {
 
     /** Reads the modules and the limits. No key may be requested before that. */
     Future<Void> open() {
-        return CompactionRules.arePossibleOn(source)
-                .onSuccess(possible -> hasTimeSeries = possible)
-                .compose(possible -> readMemory());
+        return source.run(RedisRequest.of("INFO", "modules")).compose(modules -> {
+            hasTimeSeries = modules.text().contains("module:name=timeseries,");
+            return readMemory();
+        });
     }
 
     /** Reads the limits again, because the operator may have set one. */
@@ -132,20 +137,15 @@ final class KeyInspector {
             return;
         }
         measuring = true;
-        Future<Void> rules = hasTimeSeries ? CompactionRules.requireNone(source, keys) : Future.succeededFuture();
-        Future<List<NodeReply>> sizes = source.run(keys.stream()
-                .map(key -> RedisRequest.of("MEMORY")
-                        .arg("USAGE")
-                        .arg(key)
-                        .arg("SAMPLES")
-                        .arg(0))
-                .toList());
+        Future<Void> rules = hasTimeSeries ? requireNoRules(source, keys) : Future.succeededFuture();
+        Future<List<NodeReply>> sizes = source.run(
+                keys.stream().map(key -> RedisRequest.memoryUsage(key, 0)).toList());
         run(Future.all(rules, sizes, readMemory()).compose(all -> {
             measuring = false;
             for (int i = 0; i < keys.size(); i++) {
                 NodeReply size = sizes.result().get(i);
                 if (size.isError()) {
-                    return Future.failedFuture(SourceErrors.describe("measure a key (MEMORY USAGE)", size.error()));
+                    return Future.failedFuture(MigrationErrors.ofSource("measure a key (MEMORY USAGE)", size.error()));
                 }
                 waiting.add(new MeasuredKey(Buffer.buffer(keys.get(i)), size.number()));
             }
@@ -222,5 +222,42 @@ final class KeyInspector {
         return MoveProblem.TARGET_OUT_OF_MEMORY.message("a key of " + size
                 + " bytes needs twice that much memory while it is transferred, but the target has room for only "
                 + free.bytes() + " bytes below its maxmemory; beyond that " + free.consequence());
+    }
+
+    /** Fails with the name of the first time series that has a compaction rule, because RedisTimeSeries omits these rules from {@code DUMP}.
+     * The target of a rule is in the same slot as its source.
+     */
+    static Future<Void> requireNoRules(NodeCommands node, List<byte[]> keys) {
+        return node.run(keys.stream()
+                        .map(key -> RedisRequest.of("TYPE").arg(key))
+                        .toList())
+                .map(types -> IntStream.range(0, keys.size())
+                        .filter(i -> types.get(i).text().equals(TIME_SERIES_TYPE))
+                        .mapToObj(keys::get)
+                        .toList())
+                .compose(series -> series.isEmpty() ? Future.succeededFuture() : checkRules(node, series));
+    }
+
+    private static Future<Void> checkRules(NodeCommands node, List<byte[]> series) {
+        return node.run(series.stream()
+                        .map(key -> RedisRequest.of("TS.INFO").arg(key))
+                        .toList())
+                .compose(replies -> {
+                    for (int i = 0; i < replies.size(); i++) {
+                        NodeReply info = replies.get(i);
+                        if (info.isError()) {
+                            return Future.failedFuture(
+                                    MigrationErrors.ofSource("read a time series (TS.INFO)", info.error()));
+                        }
+                        if (info.field("rules")
+                                .filter(rules -> rules.size() > 0)
+                                .isPresent()) {
+                            return Future.failedFuture(MoveProblem.COMPACTION_RULES.message("the time series "
+                                    + new String(series.get(i), StandardCharsets.UTF_8)
+                                    + " has compaction rules, which cannot be migrated"));
+                        }
+                    }
+                    return Future.succeededFuture();
+                });
     }
 }

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.copy;
 
+import io.slotkeeper.agent.node.Pipeline;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.resp.RespParser;
@@ -104,7 +105,7 @@ final class KeyNameStream {
             repliesLeft++;
             out.command("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), ALL_KEYS);
         }
-        node.write(RawCommands.bufferOf(out)).onFailure(closed -> failureListener.accept(CONNECTION_CLOSED));
+        Pipeline.write(node, out).onFailure(closed -> failureListener.accept(CONNECTION_CLOSED));
     }
 
     private void onChunk(Buffer chunk) {
@@ -136,7 +137,7 @@ final class KeyNameStream {
             case '+' -> {
                 // This is the reply to a keepalive PING.
             }
-            default -> failureListener.accept(SourceErrors.describe("list its keys", line.text()));
+            default -> failureListener.accept(MigrationErrors.ofSource("list its keys", line.text()));
         }
     }
 }

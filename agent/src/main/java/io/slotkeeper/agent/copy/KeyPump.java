@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.copy;
 
-import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.Pipeline;
 import io.slotkeeper.core.migrate.CopyFlowControl;
 import io.slotkeeper.resp.RespParser;
 import io.slotkeeper.resp.RespWriter;
@@ -33,18 +33,15 @@ final class KeyPump {
     /** Caps the TTL. The target adds its current time to the TTL, and silently creates no key if the sum overflows. */
     private static final long MAX_TTL_MILLIS = Long.MAX_VALUE / 2;
 
-    /** Supplies the keys to copy. */
-    interface KeySupplier {
+    /** Supplies the keys, and receives the progress of the copy. */
+    interface Listener {
         /**
          * Returns the next key, or empty if none is ready; {@link #pump} must then be called again later.
          *
          * @param idle whether the target has acknowledged all earlier keys
          */
-        Optional<byte[]> next(boolean idle);
-    }
+        Optional<byte[]> nextKey(boolean idle);
 
-    /** Receives the progress of the copy. */
-    interface Listener {
         /** Returns why a value of this many bytes must not be sent, or empty if it may be sent. */
         Optional<String> rejectionReason(long length);
 
@@ -57,11 +54,10 @@ final class KeyPump {
 
     private final NetSocket source;
     private final NetSocket target;
-    private final KeySupplier nextKey;
     private final Listener listener;
     private final CopyFlowControl flowControl;
-    private final ReplyLatencySampler sourceTimer;
-    private final ReplyLatencySampler targetTimer;
+    private final ReplyLatencySampler sourceTimer = new ReplyLatencySampler(CopyFlowControl.Side.SOURCE);
+    private final ReplyLatencySampler targetTimer = new ReplyLatencySampler(CopyFlowControl.Side.TARGET);
 
     private final Deque<byte[]> dumped = new ArrayDeque<>();
     /**
@@ -86,14 +82,13 @@ final class KeyPump {
     private long bytes;
     private boolean stopped;
 
-    KeyPump(NetSocket source, NetSocket target, CopyFlowControl flowControl, KeySupplier nextKey, Listener listener) {
+    KeyPump(NetSocket source, NetSocket target, CopyFlowControl flowControl, Listener listener) {
         this.source = source;
         this.target = target;
-        this.nextKey = nextKey;
+
         this.listener = listener;
         this.flowControl = flowControl;
-        this.sourceTimer = new ReplyLatencySampler(flowControl, CopyFlowControl.Side.SOURCE);
-        this.targetTimer = new ReplyLatencySampler(flowControl, CopyFlowControl.Side.TARGET);
+
         source.handler(chunk -> parse(chunk, this::onSourceChunk));
         target.handler(chunk -> parse(chunk, this::onTargetChunk));
         source.closeHandler(end -> fail(DisconnectTracker.SOURCE_CLOSED));
@@ -126,7 +121,7 @@ final class KeyPump {
         }
         RespWriter out = toSource.clear();
         for (int i = part; i > 0; i--) {
-            Optional<byte[]> key = nextKey.next(isIdle());
+            Optional<byte[]> key = listener.nextKey(isIdle());
             if (key.isEmpty()) {
                 break;
             }
@@ -135,7 +130,7 @@ final class KeyPump {
             out.raw(DUMP).bulkString(key.get());
         }
         if (!out.isEmpty()) {
-            source.write(RawCommands.bufferOf(out));
+            Pipeline.write(source, out);
             sourceTimer.onRequestsSent(dumped.size());
         }
     }
@@ -149,15 +144,13 @@ final class KeyPump {
     Future<Long> waitForReplicas(int wanted, long millis) {
         Promise<Long> promise = Promise.promise();
         pendingWait = Optional.of(promise);
-        target.write(RawCommands.bufferOf(
-                new RespWriter().command("WAIT", Integer.toString(wanted), Long.toString(millis))));
+        Pipeline.write(target, new RespWriter().command("WAIT", Integer.toString(wanted), Long.toString(millis)));
         return promise.future();
     }
 
-    /** Stops the pump and sends {@code INFO} commands to the target. The target must have acknowledged all keys. */
-    Future<InfoReply> finishWithInfo(RespWriter infoCommands) {
+    /** Stops the pump and leaves its connections open. The target must have acknowledged all keys. */
+    void stop() {
         stopped = true;
-        return RawCommands.sendAndReadAll(target, infoCommands).map(InfoReply::parse);
     }
 
     private void parse(Buffer chunk, Consumer<Buffer> reader) {
@@ -183,7 +176,7 @@ final class KeyPump {
             }
         }
         if (!out.isEmpty() && !stopped) {
-            target.write(RawCommands.bufferOf(out));
+            Pipeline.write(target, out);
             targetTimer.onRequestsSent(pendingReplies);
             if (target.writeQueueFull()) {
                 source.pause();
@@ -195,7 +188,7 @@ final class KeyPump {
 
     private void onSourceReply(RespWriter out) {
         if (sourceLine.isError()) {
-            fail(SourceErrors.describe("dump a key", sourceLine.text()));
+            fail(MigrationErrors.ofSource("dump a key", sourceLine.text()));
         } else if (!ttlKnown) {
             ttlKnown = true;
             ttlMillis = sourceLine.number();
@@ -231,7 +224,7 @@ final class KeyPump {
      * {@code RESTORE}.
      */
     private static byte[] restoreTtl(long millis) {
-        long bounded = Math.max(1, Math.min(MAX_TTL_MILLIS, millis));
+        long bounded = Math.clamp(millis, 1, MAX_TTL_MILLIS);
         return millis < 0 ? NO_EXPIRY : RespWriter.bytes(Long.toString(bounded));
     }
 
@@ -252,7 +245,7 @@ final class KeyPump {
 
     private void onTargetReply() {
         if (targetLine.isError()) {
-            fail(TargetErrors.describe(targetLine.text()));
+            fail(MigrationErrors.ofTarget(targetLine.text()));
         } else if (pendingWait.isPresent()) {
             Promise<Long> pending = pendingWait.get();
             pendingWait = Optional.empty();
@@ -269,6 +262,38 @@ final class KeyPump {
             close();
             pendingWait.ifPresent(pending -> pending.tryFail(reason));
             listener.onFailure(reason);
+        }
+    }
+
+    /**
+     * Samples the reply latency of a node that has many pipelined requests pending, one request at a time. Runs on the
+     * agent's event loop.
+     */
+    private final class ReplyLatencySampler {
+
+        private final CopyFlowControl.Side side;
+        private long sentNanos;
+
+        /** The number of replies that are pending up to and including the timed request; 0 if no request is being timed. */
+        private long repliesLeft;
+
+        ReplyLatencySampler(CopyFlowControl.Side side) {
+            this.side = side;
+        }
+
+        /** Records that more requests were sent. {@code pending} is the total number that await a reply. */
+        void onRequestsSent(long pending) {
+            if (repliesLeft == 0) {
+                repliesLeft = pending;
+                sentNanos = System.nanoTime();
+            }
+        }
+
+        void onReply() {
+            if (repliesLeft > 0 && --repliesLeft == 0) {
+                long now = System.nanoTime();
+                flowControl.onReply(side, now - sentNanos, now);
+            }
         }
     }
 }

@@ -1,12 +1,9 @@
 package io.slotkeeper.agent.copy;
 
-import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
@@ -19,26 +16,16 @@ import java.util.Optional;
  */
 public final class LocalKeyCursor {
     private static final int BATCH_KEYS = 100;
-
-    private final NodeSockets sockets;
-    private final AgentOptions options;
     private NetSocket socket;
     private KeyNameStream names;
     private Promise<List<Buffer>> pendingBatch = Promise.promise();
     private Optional<String> failure = Optional.empty();
 
-    public LocalKeyCursor(Vertx vertx, AgentOptions options) {
-        this.sockets = new NodeSockets(vertx, options.tls());
-        this.options = options;
-    }
-
     /** Connects and logs in. */
-    public Future<Void> open() {
-        return sockets.connect(options.redis()).compose(connected -> {
-            socket = connected;
-            return RawCommands.logInToSource(
-                    connected, options.credentials(), "CLIENT", "SETNAME", MissingKeyFinder.CONNECTION_NAME);
-        });
+    public Future<Void> open(MigrationSockets sockets, String connectionName) {
+        return sockets.toSource(connectionName)
+                .onSuccess(opened -> socket = opened.takeSocket())
+                .mapEmpty();
     }
 
     /**
@@ -80,9 +67,8 @@ public final class LocalKeyCursor {
         pendingBatch.tryFail(reason);
     }
 
-    /** Closes the connection. */
-    public Future<Void> close() {
+    /** Fails the pending batch and all later ones. The caller closes the connection. */
+    public void close() {
         fail("the key listing was closed");
-        return sockets.close();
     }
 }

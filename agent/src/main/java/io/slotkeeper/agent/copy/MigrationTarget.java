@@ -1,21 +1,19 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.copy.MigrationSockets.Connection;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
-import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.Endpoint;
-import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.NetSocket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -28,14 +26,13 @@ import java.util.stream.IntStream;
 public final class MigrationTarget {
     private static final String CONNECTION_NAME = "slotkeeper-migrate";
     private static final int REPLY_TIMEOUT_MILLIS = 2_000;
-    private static final String NO_SUCH_KEY = ":-2";
 
     private final Vertx vertx;
     private final AgentOptions options;
     private final NodeCommands source;
     private final Endpoint gate;
-    private final NodeSockets sockets;
-    private Optional<Future<NetSocket>> connection = Optional.empty();
+    private final MigrationSockets sockets;
+    private Optional<Future<Connection>> connection = Optional.empty();
 
     /**
      * Connects on first use.
@@ -48,14 +45,14 @@ public final class MigrationTarget {
         this.options = options;
         this.source = source;
         this.gate = gate;
-        this.sockets = new NodeSockets(vertx, options.tls());
+        this.sockets = new MigrationSockets(vertx, options);
     }
 
     /** Returns those of the keys that exist on the target. */
     public Future<List<Buffer>> existing(List<Buffer> keys) {
         return sendForEachKey("PTTL", keys)
                 .map(replies -> IntStream.range(0, keys.size())
-                        .filter(i -> !replies.get(2 * i + 1).equals(NO_SUCH_KEY))
+                        .filter(i -> !replies.get(2 * i + 1).isMissingKey())
                         .mapToObj(keys::get)
                         .toList());
     }
@@ -67,9 +64,10 @@ public final class MigrationTarget {
 
     /** Deletes keys of one slot, unless a watched key has changed. Ends the watch, and returns whether the keys were deleted. */
     public Future<Boolean> deleteIfUnchanged(List<Buffer> keys) {
-        RespWriter commands = new RespWriter().command("ASKING").command("MULTI");
-        keys.forEach(key -> commands.command(RespWriter.bytes("DEL"), key.getBytes()));
-        return send(commands.command("EXEC")).map(replies -> !replies.contains("*-1"));
+        List<RedisRequest> requests = new ArrayList<>(List.of(RedisRequest.ASKING, RedisRequest.MULTI));
+        keys.forEach(key -> requests.add(RedisRequest.of("DEL").arg(key)));
+        requests.add(RedisRequest.EXEC);
+        return send(requests).map(replies -> !replies.getLast().isAbsent());
     }
 
     /**
@@ -78,10 +76,8 @@ public final class MigrationTarget {
      * that the older connections had delivered. A {@code RESTORE} without a value triggers this and changes no data.
      */
     public Future<Void> fence(Buffer key) {
-        RespWriter restore = new RespWriter().command(RespWriter.bytes("RESTORE-ASKING"), key.getBytes());
-        return withTimeout(sockets.connect(RedisAddress.tcp(gate.host(), gate.port()))
-                .compose(socket -> RawCommands.logInToGate(socket, options.credentials())
-                        .compose(loggedIn -> RawCommands.sendAndReadLines(socket, restore, 1)))
+        return withTimeout(sockets.toGate(RedisAddress.of(gate))
+                .compose(opened -> opened.run(RedisRequest.of("RESTORE-ASKING").arg(key)))
                 .mapEmpty());
     }
 
@@ -90,46 +86,35 @@ public final class MigrationTarget {
         return sockets.close();
     }
 
-    private Future<List<String>> sendForEachKey(String command, List<Buffer> keys) {
-        RespWriter commands = new RespWriter();
-        keys.forEach(key -> commands.command("ASKING").command(RespWriter.bytes(command), key.getBytes()));
-        return keys.isEmpty() ? Future.succeededFuture(List.of()) : send(commands);
+    private Future<List<NodeReply>> sendForEachKey(String command, List<Buffer> keys) {
+        return keys.isEmpty() ? Future.succeededFuture(List.of()) : send(RedisRequest.askingForEach(command, keys));
     }
 
-    private Future<List<String>> send(RespWriter commands) {
+    private Future<List<NodeReply>> send(List<RedisRequest> requests) {
         if (connection.isEmpty()) {
             connection = Optional.of(connect());
         }
-        return withTimeout(connection.get().compose(socket -> RawCommands.sendAndReadAll(socket, commands)))
-                .compose(replies -> RawCommands.firstError(replies)
-                        .map(error -> Future.<List<String>>failedFuture(TargetErrors.describe(error)))
-                        .orElseGet(() -> Future.succeededFuture(replies.lines().toList())));
+        return withTimeout(connection.get().compose(opened -> opened.serving().run(requests)))
+                .compose(replies -> NodeReply.requireAccepted(replies, MigrationErrors::ofTarget));
     }
 
-    private Future<NetSocket> connect() {
+    private Future<Connection> connect() {
         return clusterNodes()
-                .compose(reply -> ClusterNodesReply.parse(reply.text())
-                        .node(gate.id())
-                        .map(line -> sockets.connect(RedisAddress.tcp(line.host(), line.port())))
-                        .orElseGet(() -> Future.failedFuture("the target is not in the source's CLUSTER NODES")))
-                .compose(socket -> RawCommands.logInToTarget(socket, options.credentials(), CONNECTION_NAME)
-                        .map(socket));
+                .compose(nodes -> nodes.node(gate.id())
+                        .map(line -> sockets.toTarget(RedisAddress.tcp(line.host(), line.port()), CONNECTION_NAME))
+                        .orElseGet(() -> Future.failedFuture("the target is not in the source's CLUSTER NODES")));
     }
 
     /**
      * Runs {@code CLUSTER NODES} on the source. With TLS the Unix socket is avoided, because a server lists TLS ports
      * only on a TLS connection.
      */
-    private Future<NodeReply> clusterNodes() {
-        RedisRequest nodes = SlotRequests.CLUSTER_NODES;
+    private Future<ClusterNodesReply> clusterNodes() {
         if (options.tls().isEmpty() || !options.redis().isUnix()) {
-            return source.run(nodes);
+            return SlotRequests.readNodes(source);
         }
-        SideConnection encrypted = new SideConnection(
-                vertx,
-                options,
-                RedisAddress.tcp(options.announced().host(), options.announced().port()));
-        return encrypted.run(nodes).eventually(encrypted::close);
+        SideConnection encrypted = new SideConnection(vertx, options, options.announcedAddress());
+        return SlotRequests.readNodes(encrypted).eventually(encrypted::close);
     }
 
     private <T> Future<T> withTimeout(Future<T> reply) {

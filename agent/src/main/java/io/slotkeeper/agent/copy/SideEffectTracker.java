@@ -1,8 +1,9 @@
 package io.slotkeeper.agent.copy;
 
-import io.slotkeeper.agent.node.Credentials;
+import io.slotkeeper.agent.copy.MigrationSockets.Connection;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.Pipeline;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.resp.RespParser;
 import io.slotkeeper.resp.RespWriter;
@@ -12,7 +13,6 @@ import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -62,24 +62,18 @@ final class SideEffectTracker {
     /**
      * Starts tracking.
      *
-     * @param node a dedicated connection
      * @param changeListener receives every key that changes from now on, in any slot
      * @param failureListener receives the reason when tracking ends
      */
     static Future<SideEffectTracker> start(
-            NetSocket node,
-            Optional<Credentials> credentials,
-            Consumer<byte[]> changeListener,
-            Consumer<String> failureListener) {
-        SideEffectTracker tracker = new SideEffectTracker(node, changeListener);
-        return RawCommands.logInToSource(node, credentials, "CLIENT", "SETNAME", CONNECTION_NAME)
-                .compose(in -> RawCommands.sendAndDiscard(node, new RespWriter().command("HELLO", "3")))
-                .compose(in -> {
-                    node.handler(tracker.replies::read);
-                    node.closeHandler(end -> tracker.onDisconnect(failureListener));
-                    return tracker.send("CLIENT", "TRACKING", "ON", "BCAST");
-                })
-                .map(tracker);
+            MigrationSockets sockets, Consumer<byte[]> changeListener, Consumer<String> failureListener) {
+        return sockets.toSource(CONNECTION_NAME)
+                .compose(Connection::takeResp3Socket)
+                .compose(node -> {
+                    SideEffectTracker tracker = new SideEffectTracker(node, changeListener);
+                    node.handler(tracker.replies::read).closeHandler(end -> tracker.onDisconnect(failureListener));
+                    return tracker.send("CLIENT", "TRACKING", "ON", "BCAST").map(tracker);
+                });
     }
 
     private void onDisconnect(Consumer<String> failureListener) {
@@ -100,7 +94,7 @@ final class SideEffectTracker {
     private Future<Void> send(String... command) {
         Promise<Void> answered = Promise.promise();
         pendingReplies.add(answered);
-        node.write(RawCommands.bufferOf(new RespWriter().command(command)));
+        Pipeline.write(node, new RespWriter().command(command));
         return answered.future();
     }
 
@@ -111,7 +105,7 @@ final class SideEffectTracker {
             case '-' ->
                 pendingReplies
                         .remove()
-                        .fail(SourceErrors.describe("track changed keys (CLIENT TRACKING)", line.text()));
+                        .fail(MigrationErrors.ofSource("track changed keys (CLIENT TRACKING)", line.text()));
             default -> {
                 // This line starts a list of keys, or announces a flush. The replication stream also shows a flush.
             }

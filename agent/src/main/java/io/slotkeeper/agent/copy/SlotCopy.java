@@ -1,8 +1,13 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.copy.MigrationSockets.Connection;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.Pipeline;
+import io.slotkeeper.agent.node.RedisAddress;
+import io.slotkeeper.agent.node.RedisRequest;
+import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.migrate.CopyFlowControl;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.MoveStats;
@@ -10,12 +15,20 @@ import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.NetSocket;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Runs the copy phase of a slot migration for one slot batch, until the target is ready for the cutover.
@@ -35,15 +48,17 @@ public final class SlotCopy {
     public static final String CONNECTION_NAME = "slotkeeper-copy:";
 
     private static final long REPLICA_WAIT_MILLIS = 500;
+    private static final String SHUTDOWN_FIELD = "shutdown_in_milliseconds:";
+    private static final String SOURCE_CONNECTION_NAME = "slotkeeper-source";
 
     private final Vertx vertx;
     private final NodeCommands node;
     private final SlotCommand.CopySlots command;
-    private final CopyConnections connections;
+    private final MigrationSockets sockets;
+    private final RedisAddress target;
     private final ChangeFollower follower;
     private final ChangeListener changes = new ChangeListener();
     private final CopyFlowControl flowControl;
-    private final CopyBackoff backoff;
 
     private Optional<KeyPump> pump = Optional.empty();
     private long lastProgressNanos = System.nanoTime();
@@ -65,6 +80,13 @@ public final class SlotCopy {
     private Optional<Promise<Boolean>> currentRun = Optional.empty();
     private long timer = -1;
     private String failureReason = "";
+    private boolean backingOff;
+    private final SideConnection targetQueries;
+    private final KeyInspector inspector;
+    private Optional<SideEffectTracker> sideEffects = Optional.empty();
+    private Optional<TargetKeyLossCheck> keyLossCheck = Optional.empty();
+    /** Connections that may stay idle for a long time and need a keepalive. */
+    private final List<NetSocket> idleConnections = new ArrayList<>();
 
     /**
      * Creates the copy. It connects only in {@link #begin}.
@@ -79,11 +101,11 @@ public final class SlotCopy {
         this.flowControl = new CopyFlowControl(
                 command.target().host().equals(options.announced().host()),
                 Runtime.getRuntime().availableProcessors());
-        this.backoff = new CopyBackoff(vertx, flowControl, this::advance);
-        this.connections =
-                new CopyConnections(vertx, options, node, command, changes::changed, this::advance, this::fail);
-        this.follower = new ChangeFollower(
-                vertx, node, connections::connectToSource, options.credentials(), changes, this::fail);
+        this.sockets = new MigrationSockets(vertx, options);
+        this.target = RedisAddress.of(command.target());
+        this.targetQueries = new SideConnection(vertx, options, target);
+        this.inspector = new KeyInspector(node, targetQueries, command.evictions(), this::advance, this::fail);
+        this.follower = new ChangeFollower(vertx, node, sockets, changes, this::advance, this::fail);
     }
 
     /** Returns why the copy has ended, or an empty string while it is active. */
@@ -104,21 +126,43 @@ public final class SlotCopy {
 
     /** Opens all connections. Once the future completes, no later change is missed. */
     public Future<Void> begin() {
-        follower.onProgress(this::advance);
         return follower.open()
-                .compose(following -> connections.open())
-                .onSuccess(this::startStreams)
-                .<Void>mapEmpty()
+                .compose(following -> SideEffectTracker.isNeeded(node))
+                .compose(needed -> needed ? trackSideEffects() : Future.succeededFuture())
+                .compose(tracking -> TargetKeyLossCheck.watchForFlush(sockets, target, this::fail))
+                .onSuccess(idleConnections::add)
+                .compose(watching -> inspector.open())
+                // The target's agent uses the name to close the connection of an abandoned copy.
+                .compose(inspected -> Future.all(
+                        sockets.toSource(SOURCE_CONNECTION_NAME),
+                        sockets.toSource(SOURCE_CONNECTION_NAME),
+                        sockets.toTarget(target, CONNECTION_NAME + slots())))
+                .compose(all -> startStreams(all.resultAt(0), all.resultAt(1), all.resultAt(2)))
                 .recover(e -> {
                     close();
                     return Future.failedFuture(e);
                 });
     }
 
-    private void startStreams(CopyConnections.Streams opened) {
-        names = Optional.of(new KeyNameStream(opened.lists(), command.slots(), this::advance, this::fail));
-        pump = Optional.of(
-                new KeyPump(opened.source(), opened.target(), flowControl, this::nextKey, new PumpListener()));
+    private Future<Void> trackSideEffects() {
+        return SideEffectTracker.start(sockets, changes::changed, this::fail)
+                .onSuccess(tracker -> sideEffects = Optional.of(tracker))
+                .mapEmpty();
+    }
+
+    private Future<Void> startStreams(Connection lists, Connection reads, Connection writes) {
+        boolean cache = command.evictions().equals(Optional.of(SlotCommand.CopySlots.Evictions.SOURCE_AND_TARGET));
+        return FunctionLibraries.copyToTarget(node, writes)
+                .compose(copied -> TargetKeyLossCheck.start(vertx, writes, cache))
+                .map(check -> {
+                    keyLossCheck = Optional.of(check);
+                    NetSocket listing = lists.takeSocket();
+                    idleConnections.add(listing);
+                    names = Optional.of(new KeyNameStream(listing, slots(), this::advance, this::fail));
+                    pump = Optional.of(
+                            new KeyPump(reads.takeSocket(), writes.takeSocket(), flowControl, new PumpListener()));
+                    return null;
+                });
     }
 
     /**
@@ -146,8 +190,7 @@ public final class SlotCopy {
         untilOffset = offset;
         flowControl.runAtFullSpeed();
         replicated = false;
-        return connections
-                .sideEffects()
+        return sideEffects
                 // If the copy has already ended, the tracking connection is closed and would never reply.
                 .filter(tracker -> failureReason.isEmpty())
                 .map(SideEffectTracker::awaitDelivery)
@@ -172,7 +215,10 @@ public final class SlotCopy {
             fail("the target has not acknowledged any key for a minute");
             return Future.failedFuture(failureReason);
         }
-        connections.keepAlive();
+        // The servers close idle connections after their `timeout` setting.
+        idleConnections.forEach(socket -> Pipeline.write(socket, new RespWriter().command("PING")));
+        inspector.refresh();
+        sideEffects.ifPresent(SideEffectTracker::awaitDelivery);
         Promise<Boolean> result = Promise.promise();
         currentRun = Optional.of(result);
         vertx.cancelTimer(timer);
@@ -208,10 +254,8 @@ public final class SlotCopy {
      *     copied keys
      */
     public Future<Optional<ReplicationPosition>> verifyTarget() {
-        return connections
-                .keyLossCheck()
-                .verify(pump.orElseThrow(), connections.inspector().isTargetLimited())
-                .onFailure(e -> fail(e.getMessage()));
+        pump.orElseThrow().stop();
+        return keyLossCheck.orElseThrow().verify(inspector.isTargetLimited()).onFailure(e -> fail(e.getMessage()));
     }
 
     /** Releases all resources. An unfinished copy is abandoned. */
@@ -220,7 +264,8 @@ public final class SlotCopy {
         failureReason = failureReason.isEmpty() ? "the copy was abandoned" : failureReason;
         follower.close();
         pump.ifPresent(KeyPump::close);
-        connections.close();
+        sockets.close();
+        targetQueries.close();
         currentRun.ifPresent(promise -> promise.tryFail(failureReason));
         currentRun = Optional.empty();
         changed.clear();
@@ -233,16 +278,12 @@ public final class SlotCopy {
         }
     }
 
-    private Optional<byte[]> nextKey(boolean idle) {
-        return currentRun.isEmpty() ? Optional.empty() : connections.inspector().next(this::chooseKey, idle);
-    }
-
     private Optional<byte[]> chooseKey() {
         KeyNameStream listed = names.orElseThrow();
         boolean many = changed.isAboveHighWater();
         if (many || listed.isExhausted()) {
             flowControl.runAtFullSpeed();
-        } else if (backoff.check()) {
+        } else if (isBackingOff()) {
             return Optional.empty();
         }
         if (!many && !listed.isEmpty() && keyBudget > 0) {
@@ -275,7 +316,7 @@ public final class SlotCopy {
     }
 
     private boolean isIdle() {
-        return pump.orElseThrow().isIdle() && connections.inspector().isEmpty();
+        return pump.orElseThrow().isIdle() && inspector.isEmpty();
     }
 
     private void advance() {
@@ -353,7 +394,7 @@ public final class SlotCopy {
 
         @Override
         public void scriptRan() {
-            if (names.isPresent() && connections.sideEffects().isEmpty()) {
+            if (names.isPresent() && sideEffects.isEmpty()) {
                 fail("the source has started to replicate scripts instead of their writes (lua-replicate-commands)");
             }
         }
@@ -368,7 +409,7 @@ public final class SlotCopy {
                 shutdownCheckScheduled = true;
                 vertx.setTimer(SHUTDOWN_CHECK_DELAY_MILLIS, soon -> {
                     shutdownCheckScheduled = false;
-                    ShutdownCheck.requireNotShuttingDown(node).onFailure(ending -> fail(ending.getMessage()));
+                    requireNotShuttingDown(node).onFailure(ending -> fail(ending.getMessage()));
                 });
             }
         }
@@ -376,8 +417,13 @@ public final class SlotCopy {
 
     private final class PumpListener implements KeyPump.Listener {
         @Override
+        public Optional<byte[]> nextKey(boolean idle) {
+            return currentRun.isEmpty() ? Optional.empty() : inspector.next(SlotCopy.this::chooseKey, idle);
+        }
+
+        @Override
         public Optional<String> rejectionReason(long length) {
-            return connections.inspector().rejectionReason(length);
+            return inspector.rejectionReason(length);
         }
 
         @Override
@@ -389,6 +435,99 @@ public final class SlotCopy {
         @Override
         public void onFailure(String reason) {
             fail(reason);
+        }
+    }
+
+    /**
+     * Returns whether the copy is backing off in favour of the nodes' clients. Starts a backoff if one is due; a timer
+     * then resumes the copy.
+     */
+    private boolean isBackingOff() {
+        long millis = flowControl.backoffNanos(System.nanoTime()) / 1_000_000;
+        if (millis > 0 && !backingOff) {
+            backingOff = true;
+            vertx.setTimer(millis, over -> {
+                backingOff = false;
+                advance();
+            });
+        }
+        return backingOff;
+    }
+
+    /**
+     * Detects that the node is shutting down. Since Redis 7.0, a node that shuts down pauses writes for up to ten seconds,
+     * until all replicas have acknowledged the last write. A copy follows the replication stream without acknowledging
+     * anything, so it must disconnect.
+     *
+     * @return a future that fails if the node is shutting down
+     */
+    public static Future<Void> requireNotShuttingDown(NodeCommands node) {
+        return node.run(RedisRequest.INFO_SERVER)
+                .compose(info -> info.text().contains(SHUTDOWN_FIELD)
+                        ? Future.failedFuture("the node is shutting down")
+                        : Future.succeededFuture());
+    }
+
+    /**
+     * The set of keys that must be copied again, oldest first. It also tracks how much of the agent's small heap the key
+     * names use.
+     */
+    private static final class ChangedKeys {
+        /** This many keys can be copied in one or two milliseconds, which is short enough for the write pause. */
+        private static final int MAX_KEYS_DURING_PAUSE = 50;
+
+        private static final long HIGH_WATER_BYTES = 2 << 20;
+        /** The memory limit for key names: one third of the agent's heap. */
+        private static final long MAX_BYTES = 16 << 20;
+        /** The heap overhead of each entry, in addition to the name itself. */
+        private static final int ENTRY_OVERHEAD_BYTES = 120;
+
+        private final Set<ByteBuffer> names = new LinkedHashSet<>();
+        private long bytes;
+
+        void add(byte[] key) {
+            if (names.add(ByteBuffer.wrap(key))) {
+                bytes += key.length + ENTRY_OVERHEAD_BYTES;
+            }
+        }
+
+        /** Removes and returns the oldest key. The set must not be empty. */
+        byte[] removeOldest() {
+            Iterator<ByteBuffer> oldest = names.iterator();
+            ByteBuffer key = oldest.next();
+            oldest.remove();
+            bytes -= key.remaining() + ENTRY_OVERHEAD_BYTES;
+            byte[] name = new byte[key.remaining()];
+            key.get(name);
+            return name;
+        }
+
+        void clear() {
+            names.clear();
+            bytes = 0;
+        }
+
+        int size() {
+            return names.size();
+        }
+
+        boolean isEmpty() {
+            return names.isEmpty();
+        }
+
+        /** Returns whether the keys are few enough to be copied while writes are paused. */
+        boolean fitsInWritePause() {
+            return names.size() <= MAX_KEYS_DURING_PAUSE;
+        }
+
+        /** Returns whether the names use so much memory that these keys must be copied before all others. */
+        boolean isAboveHighWater() {
+            return bytes >= HIGH_WATER_BYTES;
+        }
+
+        /** Returns whether the memory limit for key names is reached. */
+        boolean isFull() {
+            return bytes >= MAX_BYTES;
         }
     }
 }

@@ -1,23 +1,22 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.copy.MigrationSockets.Connection;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.InfoReply;
-import io.slotkeeper.agent.node.NodeSockets;
+import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisAddress;
-import io.slotkeeper.agent.slots.SlotRequests;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.net.NetSocket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Performs the cutover: transfers the ownership of copied slots from the local node (the source) to the target. Both
@@ -57,31 +56,29 @@ public final class SlotCutover {
     private static final int REPLY_TIMEOUT_MILLIS = 1500;
 
     private final Vertx vertx;
-    private final NodeSockets sockets;
+    private final MigrationSockets sockets;
     private final AgentOptions options;
     private final SlotSet slots;
     private final Endpoint owner;
-    private final RespWriter targetTransaction;
-    private NetSocket source;
-    private NetSocket target;
+    private final List<RedisRequest> targetTransaction;
+    private Connection source;
+    private Connection target;
     private boolean learnsByGossip;
-    /** The number of commands in the source's transaction, including {@code MULTI}. */
-    private int queuedAtSource;
 
     /**
      * @param owner the target, which becomes the new owner
      */
     public SlotCutover(Vertx vertx, AgentOptions options, SlotSet slots, Endpoint owner) {
         this.vertx = vertx;
-        this.sockets = new NodeSockets(vertx, options.tls());
+        this.sockets = new MigrationSockets(vertx, options);
         this.options = options;
         this.slots = slots;
         this.owner = owner;
-        this.targetTransaction = new RespWriter()
-                .command("MULTI")
-                .command(withSlots("CLUSTER", "DELSLOTS"))
-                .command(withSlots("CLUSTER", "ADDSLOTS"))
-                .command("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE");
+        this.targetTransaction = List.of(
+                RedisRequest.MULTI,
+                withSlots("DELSLOTS"),
+                withSlots("ADDSLOTS"),
+                RedisRequest.of("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE"));
     }
 
     public boolean matches(SlotSet moved, Endpoint to) {
@@ -92,9 +89,9 @@ public final class SlotCutover {
      * Opens both connections without changing any slot. Fails if a different node is listening at the target's address.
      */
     public Future<SlotCutover> open() {
-        Future<Void> reached = connect(RedisAddress.tcp(owner.host(), owner.port()))
-                .compose(socket -> {
-                    target = socket;
+        Future<Void> reached = sockets.toTarget(RedisAddress.of(owner), CONNECTION_NAME)
+                .compose(opened -> {
+                    target = opened;
                     return identifyTarget();
                 });
         return closeOnFailure(Future.all(openSourceOnly(), reached));
@@ -102,18 +99,16 @@ public final class SlotCutover {
 
     /** Opens only the connection to the source, which is enough for {@link #reassignOnSource} and {@link #unassignOnSource}. */
     public Future<SlotCutover> openSourceOnly() {
-        return closeOnFailure(connect(options.redis())
-                .compose(socket -> {
-                    source = socket;
-                    return TimeLimit.within(
-                            vertx,
-                            REPLY_TIMEOUT_MILLIS,
-                            RawCommands.sendAndReadAll(source, new RespWriter().command("INFO", "server")));
+        return closeOnFailure(sockets.toTarget(options.redis(), CONNECTION_NAME)
+                .compose(opened -> {
+                    source = opened;
+                    return send(source.serving(), List.of(RedisRequest.INFO_SERVER));
                 })
-                .compose(info -> {
-                    InfoReply server = InfoReply.parse(info);
+                .compose(replies -> {
+                    InfoReply server = InfoReply.of(replies);
                     if (!server.has("run_id")) {
-                        return Future.failedFuture("the source's reply to INFO server has no run_id: " + info.strip());
+                        return Future.failedFuture("the source's reply to INFO server has no run_id: "
+                                + replies.getFirst().error());
                     }
                     learnsByGossip = server.supports(Capability.VALKEY_CLUSTER);
                     return learnsByGossip ? Future.succeededFuture() : prepareSource();
@@ -122,7 +117,7 @@ public final class SlotCutover {
 
     /** Fails unless both connections are still open. */
     public Future<SlotCutover> checkConnections() {
-        return closeOnFailure(Future.all(queueAtSource(new RespWriter().command("PING"), 1), identifyTarget()));
+        return closeOnFailure(Future.all(runOnSource(List.of(RedisRequest.PING)), identifyTarget()));
     }
 
     /**
@@ -138,28 +133,23 @@ public final class SlotCutover {
     }
 
     private Future<Void> identifyTarget() {
-        return send(target, new RespWriter().command("CLUSTER", "MYID"), 2)
-                .compose(id -> id.contains(owner.id().hex())
+        return runOnTarget(List.of(RedisRequest.of("CLUSTER", "MYID")))
+                .compose(replies -> replies.getFirst().text().equals(owner.id().hex())
                         ? Future.succeededFuture()
                         : Future.failedFuture(
                                 "a node other than the target is listening at " + owner.host() + ":" + owner.port()));
     }
 
-    private Future<NetSocket> connect(RedisAddress address) {
-        return sockets.connect(address)
-                .compose(socket -> RawCommands.logInToTarget(socket, options.credentials(), CONNECTION_NAME)
-                        .map(socket));
-    }
-
     /** Raises the target's config epoch above all epochs that it knows, and returns the resulting epoch. */
     public Future<Long> raiseEpoch() {
-        return send(target, new RespWriter().command("CLUSTER", "BUMPEPOCH"), 1)
-                .map(String::strip)
-                .compose(line -> {
-                    OptionalLong epoch = SlotRequests.epochIn(line.substring(1));
+        return send(target, List.of(SlotRequests.BUMP_EPOCH))
+                .map(List::getFirst)
+                .compose(reply -> {
+                    OptionalLong epoch = SlotRequests.epochIn(reply.text());
                     return epoch.isPresent()
                             ? Future.succeededFuture(epoch.getAsLong())
-                            : Future.failedFuture("the target refused CLUSTER BUMPEPOCH: " + line);
+                            : Future.failedFuture(
+                                    "the target refused CLUSTER BUMPEPOCH: " + reply.error() + reply.text());
                 });
     }
 
@@ -168,36 +158,24 @@ public final class SlotCutover {
      * source's (see {@link #raiseEpoch}).
      */
     public Future<Void> prepareTarget() {
-        return requireNoError("the target", send(target, targetTransaction, 4));
+        return runOnTarget(targetTransaction).mapEmpty();
     }
 
     /** Makes the target the owner of the slots. Its writes stay paused until {@link #unpauseTarget}. */
     public Future<Void> assignOnTarget() {
-        return execute("the target", target, 3);
+        return runOnTarget(List.of(RedisRequest.EXEC)).mapEmpty();
     }
 
     /** Queues the source's transaction, which {@link #reassignOnSource} executes. */
     private Future<Void> prepareSource() {
-        RespWriter out = new RespWriter();
-        out.command("MULTI");
-        out.command(withSlots("CLUSTER", "DELSLOTS"));
-        forEachSlot(slot ->
-                out.command("CLUSTER", "SETSLOT", slot, "NODE", owner.id().hex()));
-        return queueAtSource(out, slots.size() + 2);
-    }
-
-    private Future<Void> queueAtSource(RespWriter commands, int count) {
-        queuedAtSource += count;
-        return requireNoError("the source", send(source, commands, count));
+        List<RedisRequest> transaction = new ArrayList<>(List.of(RedisRequest.MULTI, withSlots("DELSLOTS")));
+        slots.stream().forEach(slot -> transaction.add(SlotRequests.setOwner(slot, owner.id())));
+        return runOnSource(transaction);
     }
 
     /** Executes the source's queued transaction, so that the source redirects clients to the target. */
     public Future<Void> reassignOnSource() {
-        return execute("the source", source, queuedAtSource - 1);
-    }
-
-    private Future<Void> execute(String nodeLabel, NetSocket socket, int queued) {
-        return requireNoError(nodeLabel, send(socket, new RespWriter().command("EXEC"), queued + 1));
+        return runOnSource(List.of(RedisRequest.EXEC));
     }
 
     /**
@@ -206,17 +184,15 @@ public final class SlotCutover {
      */
     public Future<Void> unassignOnSource() {
         // DELSLOTS fails for slots that are already unassigned, which is the desired state.
-        return requireNoError(
-                "the source",
-                send(source, new RespWriter().command(withSlots("CLUSTER", "DELSLOTS")), 1)
-                        .map(reply -> reply.contains("already unassigned") ? "" : reply));
+        return send(source, List.of(withSlots("DELSLOTS")))
+                .compose(replies -> replies.getFirst().error().contains("already unassigned")
+                        ? Future.succeededFuture()
+                        : requireAccepted("the source", replies).mapEmpty());
     }
 
     /** Ends the target's write pause. */
     public Future<Void> unpauseTarget() {
-        RespWriter out = new RespWriter();
-        out.command("CLIENT", "UNPAUSE");
-        return send(target, out, 1).mapEmpty();
+        return send(target, List.of(RedisRequest.UNPAUSE)).mapEmpty();
     }
 
     /**
@@ -224,17 +200,9 @@ public final class SlotCutover {
      * the sender's slots.
      */
     public Future<Void> announce(List<ClusterNodeLine> others) {
-        if (others.isEmpty()) {
-            return Future.succeededFuture();
-        }
-        RespWriter out = new RespWriter();
-        others.forEach(other -> out.command(
-                "CLUSTER", "MEET", other.host(), Integer.toString(other.port()), Integer.toString(other.busPort())));
-        return send(target, out, others.size()).mapEmpty();
-    }
-
-    private Future<String> send(NetSocket socket, RespWriter commands, int lines) {
-        return TimeLimit.within(vertx, REPLY_TIMEOUT_MILLIS, RawCommands.sendAndReadLines(socket, commands, lines));
+        return others.isEmpty()
+                ? Future.succeededFuture()
+                : send(target, others.stream().map(SlotRequests::meet).toList()).mapEmpty();
     }
 
     /** Closes both connections. */
@@ -242,18 +210,25 @@ public final class SlotCutover {
         return sockets.close();
     }
 
-    private String[] withSlots(String... command) {
-        return Stream.concat(Stream.of(command), slots.stream().mapToObj(Integer::toString))
-                .toArray(String[]::new);
+    private RedisRequest withSlots(String subcommand) {
+        return SlotRequests.withSlots(subcommand, slots.stream());
     }
 
-    private void forEachSlot(Consumer<String> action) {
-        slots.stream().mapToObj(Integer::toString).forEach(action);
+    private Future<Void> runOnSource(List<RedisRequest> requests) {
+        return send(source, requests)
+                .compose(replies -> requireAccepted("the source", replies))
+                .mapEmpty();
     }
 
-    private static Future<Void> requireNoError(String nodeLabel, Future<String> replies) {
-        return replies.compose(text -> RawCommands.firstError(text)
-                .<Future<Void>>map(error -> Future.failedFuture(nodeLabel + " refused the cutover: " + error))
-                .orElse(Future.succeededFuture()));
+    private Future<List<NodeReply>> runOnTarget(List<RedisRequest> requests) {
+        return send(target, requests).compose(replies -> requireAccepted("the target", replies));
+    }
+
+    private Future<List<NodeReply>> send(NodeCommands node, List<RedisRequest> requests) {
+        return TimeLimit.within(vertx, REPLY_TIMEOUT_MILLIS, node.run(requests));
+    }
+
+    private static Future<List<NodeReply>> requireAccepted(String nodeLabel, List<NodeReply> replies) {
+        return NodeReply.requireAccepted(replies, error -> nodeLabel + " refused the cutover: " + error);
     }
 }

@@ -84,7 +84,7 @@ public final class PeerConnections {
         if (found == Presence.NO_REPLY || found == Presence.OTHER_SERVER) {
             return Future.succeededFuture(Optional.empty());
         }
-        return run(RedisAddress.tcp(node.host(), node.port()), WRITE_STATE)
+        return run(RedisAddress.of(node), WRITE_STATE)
                 .map(PeerConnections::writeState)
                 .otherwise(Optional.empty());
     }

@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.gate;
 
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
@@ -294,16 +293,21 @@ final class ImportSession {
         if (known.filter(copy -> !copy.acknowledged()).isPresent()) {
             return Future.succeededFuture(STALE);
         }
-        return runAsking("DUMP", command.key()).map(reply -> {
-            if (abandoned || !isNewestConnection.test(command.key())) {
-                return "-TRYAGAIN the key was sent again meanwhile";
-            }
-            if (reply.isAbsent()) {
-                return reply.isError() ? busyKeyError : "-TRYAGAIN the other copy has gone meanwhile";
-            }
-            return compare(
-                    command, Fingerprint.of(reply.bytes()), known.map(RecentImports.Copy::fingerprint), busyKeyError);
-        });
+        return commands.run(RedisRequest.askingForEach("DUMP", List.of(command.key())))
+                .map(List::getLast)
+                .map(reply -> {
+                    if (abandoned || !isNewestConnection.test(command.key())) {
+                        return "-TRYAGAIN the key was sent again meanwhile";
+                    }
+                    if (reply.isAbsent()) {
+                        return reply.isError() ? busyKeyError : "-TRYAGAIN the other copy has gone meanwhile";
+                    }
+                    return compare(
+                            command,
+                            Fingerprint.of(reply.bytes()),
+                            known.map(RecentImports.Copy::fingerprint),
+                            busyKeyError);
+                });
     }
 
     private static String compare(
@@ -316,11 +320,5 @@ final class ImportSession {
                         || command.fingerprint().isSameValue(importedPrint))
                 .isPresent();
         return leftover ? OK : busyKeyError;
-    }
-
-    private Future<NodeReply> runAsking(String command, Buffer key) {
-        return commands.run(
-                        List.of(RedisRequest.ASKING, RedisRequest.of(command).arg(key)))
-                .map(replies -> replies.get(1));
     }
 }

@@ -3,7 +3,6 @@ package io.slotkeeper.agent.health;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.Announce;
 import io.slotkeeper.agent.node.ReconnectingConnection;
-import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.core.agent.ConnectFailure;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.vertx.core.Vertx;
@@ -53,8 +52,7 @@ final class AdmissionProbe implements ReconnectingConnection.Listener {
         Announce announced = options.announced();
         loopbackOnly = !LOOPBACK.matcher(announced.host()).matches()
                 && Arrays.stream(bind.split(" ", -1)).allMatch(LOOPBACK.asMatchPredicate());
-        attempt = Optional.of(
-                new ReconnectingConnection(vertx, RedisAddress.tcp(announced.host(), announced.port()), options, this));
+        attempt = Optional.of(new ReconnectingConnection(vertx, options.announcedAddress(), options, this));
         attempt.get().open();
     }
 

@@ -79,10 +79,7 @@ final class ValueReader {
         for (DatabaseKey key : keys) {
             queries.add(select(key));
             queries.add(RedisRequest.of("TYPE").arg(key.bytes()));
-            queries.add(RedisRequest.of("MEMORY", "USAGE")
-                    .arg(key.bytes())
-                    .arg("SAMPLES")
-                    .arg(samples));
+            queries.add(RedisRequest.memoryUsage(key.bytes(), samples));
         }
         List<NodeReply> replies = node.run(queries);
         List<Key> small = new ArrayList<>();

@@ -129,18 +129,14 @@ final class BatchRollback {
         if (keys.isEmpty()) {
             return Future.succeededFuture(keys);
         }
-        List<RedisRequest> reads = keys.stream()
-                .flatMap(key ->
-                        Stream.of(RedisRequest.ASKING, RedisRequest.of("PTTL").arg(key)))
-                .toList();
-        return node.run(reads).compose(replies -> {
+        return node.run(RedisRequest.askingForEach("PTTL", keys)).compose(replies -> {
             List<Buffer> held = new ArrayList<>();
             for (int i = 0; i < keys.size(); i++) {
                 NodeReply ttl = replies.get(2 * i + 1);
                 if (ttl.isError() && !ttl.isError("ASK") && !ttl.isError("MOVED")) {
                     return Future.failedFuture("the node refused PTTL: " + ttl.error());
                 }
-                if (!ttl.isError() && ttl.number() != -2) {
+                if (!ttl.isError() && !ttl.isMissingKey()) {
                     held.add(keys.get(i));
                 }
             }

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.slots;
 
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeCommands;

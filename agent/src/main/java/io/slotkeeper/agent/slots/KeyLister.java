@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.slots;
 
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;

@@ -2,9 +2,15 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.LocalKeyCursor;
-import io.slotkeeper.agent.copy.MissingKeyFinder;
+import io.slotkeeper.agent.copy.MigrationErrors;
+import io.slotkeeper.agent.copy.MigrationSockets;
+import io.slotkeeper.agent.copy.MigrationSockets.Connection;
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.RedisAddress;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
@@ -26,20 +32,22 @@ import java.util.stream.IntStream;
  */
 final class KeyRestore {
     private static final long TIMEOUT_MILLIS = 1000;
+    private static final String CONNECTION_NAME = "slotkeeper-restore";
 
     private final Vertx vertx;
     private final NodeCommands node;
     private final SlotSet slots;
     private final Endpoint owner;
     private final MigrateCommand migrate;
-    private final LocalKeyCursor localKeys;
-    private final MissingKeyFinder missingKeys;
+    private final LocalKeyCursor localKeys = new LocalKeyCursor();
     /** The slots whose keys have not been listed yet. */
     private SlotSet remainingSlots;
     /** All slots that need to be listed, including those that are already done. */
     private SlotSet slotsToCheck = SlotSet.empty();
 
     private Future<Integer> currentRun = Future.succeededFuture();
+    private final MigrationSockets sockets;
+    private Connection toOwner;
 
     KeyRestore(Vertx vertx, AgentOptions options, NodeCommands node, SlotCommand.RestoreKeys command) {
         this.vertx = vertx;
@@ -47,8 +55,7 @@ final class KeyRestore {
         this.slots = command.slots();
         this.owner = command.owner();
         this.migrate = new MigrateCommand(owner, options.credentials());
-        this.localKeys = new LocalKeyCursor(vertx, options);
-        this.missingKeys = new MissingKeyFinder(vertx, options, owner);
+        this.sockets = new MigrationSockets(vertx, options);
         this.remainingSlots = slots;
     }
 
@@ -63,12 +70,14 @@ final class KeyRestore {
      * @return the number of slots that must be checked
      */
     Future<Integer> begin(ReplicationPosition copied) {
-        currentRun = missingKeys
-                .open()
-                .compose(open -> missingKeys.wereDeletedByClients(slots, copied))
+        currentRun = sockets.toTarget(RedisAddress.of(owner), CONNECTION_NAME)
+                .compose(opened -> {
+                    toOwner = opened;
+                    return wereDeletedByClients(copied);
+                })
                 .compose(deleted -> deleted
                         ? Future.succeededFuture(slots)
-                        : localKeys.open().compose(open -> slotsWithoutKeys()))
+                        : localKeys.open(sockets, CONNECTION_NAME).compose(open -> slotsWithoutKeys()))
                 .map(skippedSlots -> {
                     slotsToCheck = slots.minus(skippedSlots);
                     remainingSlots = slotsToCheck;
@@ -142,9 +151,7 @@ final class KeyRestore {
     }
 
     private Future<Void> restore(List<Buffer> keys) {
-        return keys.isEmpty()
-                ? Future.succeededFuture()
-                : missingKeys.findMissing(keys).compose(this::send);
+        return keys.isEmpty() ? Future.succeededFuture() : findMissing(keys).compose(this::send);
     }
 
     private Future<Void> send(List<Buffer> keys) {
@@ -158,8 +165,7 @@ final class KeyRestore {
                         return Future.succeededFuture();
                     }
                     // A client has written one of the keys meanwhile. MIGRATE reports only the first error, so check
-                    // the owner
-                    // again.
+                    // the owner again.
                     return reply.error().contains("BUSYKEY")
                             ? restore(keys)
                             : Future.failedFuture(migrate.describeError(reply));
@@ -169,6 +175,40 @@ final class KeyRestore {
     /** Closes the connections. A running call fails. */
     void close() {
         localKeys.close();
-        missingKeys.close();
+        sockets.close();
+    }
+
+    /**
+     * Returns whether all missing keys were deleted by clients rather than lost. That is the case if the owner's
+     * replication history contains the point at which it had all keys. The result is false if the owner has no key at
+     * all in the slots, because a node that is forced to give up slots deletes their keys itself.
+     */
+    private Future<Boolean> wereDeletedByClients(ReplicationPosition copied) {
+        return toOwner.serving().info("replication").compose(info -> {
+            if (!info.isPrimary()) {
+                return Future.failedFuture("the new owner of the slots is a replica");
+            }
+            return copied.isIn(info.text("master_replid"), info.offset(), info.resumed())
+                    ? toOwner.run(SlotRequests.count(slots))
+                            .compose(counts -> NodeReply.requireAccepted(
+                                    counts, error -> "the new owner of the slots refused to count its keys: " + error))
+                            .map(counts -> counts.stream().anyMatch(count -> count.number() > 0))
+                    : Future.succeededFuture(false);
+        });
+    }
+
+    /**
+     * Returns those of the keys that the owner lacks. Fails on an error reply, for example if the node does not own their slot. {@code PTTL} is
+     * used because the agents' ACL user is allowed to run it.
+     */
+    private Future<List<Buffer>> findMissing(List<Buffer> keys) {
+        return toOwner.run(keys.stream()
+                        .map(key -> RedisRequest.of("PTTL").arg(key))
+                        .toList())
+                .compose(replies -> NodeReply.requireAccepted(replies, MigrationErrors::ofTarget))
+                .map(replies -> IntStream.range(0, keys.size())
+                        .filter(i -> replies.get(i).isMissingKey())
+                        .mapToObj(keys::get)
+                        .toList());
     }
 }

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.slots;
 
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
@@ -195,8 +196,7 @@ public final class MeasureSlotsHandler {
                     .filter(key -> command.slots().contains(KeySlot.of(key)))
                     .toList();
             return run(keys.stream()
-                            .map(key ->
-                                    SlotRequests.memoryUsage(key).arg("SAMPLES").arg(ELEMENT_SAMPLES))
+                            .map(key -> RedisRequest.memoryUsage(key, ELEMENT_SAMPLES))
                             .toList())
                     .map(sizes -> {
                         for (int i = 0; i < keys.size(); i++) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.slots;
 
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.FreeMemory;
 import io.slotkeeper.agent.node.InfoReply;

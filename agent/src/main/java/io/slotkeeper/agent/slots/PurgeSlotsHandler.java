@@ -2,6 +2,7 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.SlotCopy;
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;

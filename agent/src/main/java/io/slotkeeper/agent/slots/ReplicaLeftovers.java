@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.slots;
 
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
@@ -210,7 +211,7 @@ public final class ScanSlotsHandler {
                 });
             } else {
                 send(
-                        chunk.keys().stream().map(SlotRequests::memoryUsage).toList(),
+                        chunk.keys().stream().map(RedisRequest::memoryUsage).toList(),
                         replies -> replies.forEach(reply -> add(chunk.slot(), reply.number(), reply.number())));
             }
         }

@@ -37,7 +37,7 @@ record SizedKey(Buffer key, long bytes) {
     }
 
     private static RedisRequest usage(byte[] name, Set<Buffer> suspects) {
-        RedisRequest usage = SlotRequests.memoryUsage(name);
+        RedisRequest usage = RedisRequest.memoryUsage(name);
         return suspects.contains(Buffer.buffer(name)) ? usage.arg("SAMPLES").arg(THOROUGH_SAMPLES) : usage;
     }
 

@@ -41,7 +41,7 @@ class ChangeScannerTest {
         for (String command : commands) {
             out.command(command.split(" ", -1));
         }
-        return RawCommands.bufferOf(out);
+        return Buffer.buffer(out.toArray());
     }
 
     @ParameterizedTest

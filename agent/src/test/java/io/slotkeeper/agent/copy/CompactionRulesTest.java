@@ -30,7 +30,7 @@ class CompactionRulesTest {
         NodeReply info = NodeReply.of(List.of(text("totalSamples"), text("1"), text("rules"), NodeReply.of(rules)));
         Deque<List<NodeReply>> replies =
                 new ArrayDeque<>(List.of(List.of(text("string"), text("TSDB-TYPE")), List.of(info)));
-        return CompactionRules.requireNone(requests -> Future.succeededFuture(replies.remove()), KEYS);
+        return KeyInspector.requireNoRules(requests -> Future.succeededFuture(replies.remove()), KEYS);
     }
 
     private static NodeReply text(String text) {

@@ -2,19 +2,19 @@ package io.slotkeeper.agent.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.AgentOptionsBuilder;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.RedisProbe;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -36,12 +36,15 @@ class SideEffectTrackerIT {
                 Thread.onSpinWait();
             }
             List<String> changedKeys = new CopyOnWriteArrayList<>();
-            NetClient sockets = vertx.createNetClient();
-            NetSocket socket = get(sockets.connect(
-                    redis.server(0).port(), redis.addresses().get(0).getHost()));
+            AgentOptions options = new AgentOptionsBuilder(
+                            "a1",
+                            RedisAddress.tcp(
+                                    redis.addresses().get(0).getHost(),
+                                    redis.server(0).port()))
+                    .build();
+            MigrationSockets sockets = new MigrationSockets(vertx, options);
             SideEffectTracker tracker = get(SideEffectTracker.start(
-                    socket,
-                    Optional.empty(),
+                    sockets,
                     key -> changedKeys.add(new String(key, StandardCharsets.UTF_8)),
                     reason -> changedKeys.add("FAILED: " + reason)));
             client.command("MSET", "{t}1", "x", "{t}2", "y");

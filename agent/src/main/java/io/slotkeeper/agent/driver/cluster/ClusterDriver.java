@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.Promotion;
@@ -24,7 +25,6 @@ import io.slotkeeper.agent.slots.SaveDataHandler;
 import io.slotkeeper.agent.slots.ScanSlotsHandler;
 import io.slotkeeper.agent.slots.SetSlotsHandler;
 import io.slotkeeper.agent.slots.SlotLanes;
-import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.migrate.ImportExpiry;

@@ -1,12 +1,12 @@
 package io.slotkeeper.agent.driver.cluster;
 
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.TopologyProbe;
-import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.driver.cluster;
 
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.driver.PendingTakeovers;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.handler.Outcome;
@@ -9,7 +10,6 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.StaleReplica;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.driver.cluster.Takeover;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;

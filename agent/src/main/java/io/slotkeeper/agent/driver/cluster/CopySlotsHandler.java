@@ -2,17 +2,23 @@ package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.DisconnectTracker;
-import io.slotkeeper.agent.copy.ManualMigrationCleaner;
-import io.slotkeeper.agent.copy.ShutdownCheck;
+import io.slotkeeper.agent.copy.MigrationSockets;
 import io.slotkeeper.agent.copy.SlotCopy;
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
+import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.FinishedCopies;
+import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.MoveProblem;
+import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
@@ -20,18 +26,20 @@ import io.slotkeeper.resp.Keyspace;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Copies slots to another node, running one copy at a time; see {@link SlotCopy}. */
 final class CopySlotsHandler {
+    private static final String PEER_CONNECTION_NAME = "slotkeeper-look";
+    private static final int PEER_TIMEOUT_MILLIS = 1500;
 
     private final Vertx vertx;
     private final AgentOptions options;
     private final NodeCommands node;
     private final NodeWatch watch;
     private final CutoverPause pause;
-    private final ManualMigrationCleaner manuallyOpened;
     private final FinishedCopies finished;
     private final CutoverHandler cutovers;
     private final DisconnectTracker disconnects = new DisconnectTracker();
@@ -49,7 +57,7 @@ final class CopySlotsHandler {
         this.node = node;
         this.watch = watch;
         this.pause = cutovers.pause();
-        this.manuallyOpened = new ManualMigrationCleaner(vertx, options, node);
+
         this.finished = finished;
         this.cutovers = cutovers;
     }
@@ -71,8 +79,7 @@ final class CopySlotsHandler {
             case STOP ->
                 stop(command)
                         .compose(stopped -> pause.abort(command.slots(), validity))
-                        .compose(resumed ->
-                                manuallyOpened.clearSlotStates(command.slots()).map(closed -> resumed));
+                        .compose(resumed -> clearSlotStates(command.slots()).map(closed -> resumed));
         };
         return done.recover(Outcome::fromFailure).map(outcome -> explainFailure(outcome, command));
     }
@@ -107,7 +114,7 @@ final class CopySlotsHandler {
         SlotCopy fresh = new SlotCopy(vertx, options, node, command);
         copy = Optional.of(fresh);
         return requireOnlyDatabase0()
-                .compose(only -> ShutdownCheck.requireNotShuttingDown(node))
+                .compose(only -> SlotCopy.requireNotShuttingDown(node))
                 .compose(stays -> fresh.begin())
                 .compose(begun -> validity.requireValid())
                 .onFailure(e -> fresh.close())
@@ -214,5 +221,56 @@ final class CopySlotsHandler {
         return complete
                 ? stop().map(closed -> outcome)
                 : pause.abort(command.slots(), validity).map(resumed -> outcome);
+    }
+
+    /**
+     * Handles slots that are in the MIGRATING state on the source while an operation copies them. Either a promotion has
+     * left that state behind, or an operator is migrating the slots manually. In the second case the other node holds keys
+     * that exist nowhere else, and they cannot be distinguished from copies.
+     *
+     * <p>Clears the MIGRATING state of these slots. It also clears the IMPORTING state of slots that the node owns, which
+     * a Valkey node may have kept from its time as a replica. Fails without changing any slot if the destination node
+     * holds keys in them or does not reply.
+     */
+    private Future<Void> clearSlotStates(SlotSet slots) {
+        return SlotRequests.readNodes(node).compose(nodes -> {
+            List<OpenSlotGroup> open = nodes.myself().openSlots().stream()
+                    .filter(group -> group.direction() == Direction.MIGRATING)
+                    .filter(group -> group.slots().intersects(slots))
+                    .toList();
+            SlotSet ownedButImporting =
+                    nodes.myself().importingSlots().intersect(nodes.myself().slots());
+            return Future.all(open.stream()
+                            .map(group -> requirePeerEmpty(
+                                    nodes.node(group.peer()), group.slots().intersect(slots)))
+                            .toList())
+                    .compose(
+                            empty -> node.run(OpenSlotGroup.all(open).union(ownedButImporting).intersect(slots).stream()
+                                    .mapToObj(SlotRequests::setStable)
+                                    .toList()))
+                    .mapEmpty();
+        });
+    }
+
+    private Future<Void> requirePeerEmpty(Optional<ClusterNodeLine> peer, SlotSet slots) {
+        if (peer.isEmpty() || peer.get().host().isEmpty()) {
+            // The cluster has forgotten the peer, so any keys that it still holds are unreachable.
+            return Future.succeededFuture();
+        }
+        RedisAddress address = RedisAddress.tcp(peer.get().host(), peer.get().port());
+        MigrationSockets sockets = new MigrationSockets(vertx, options);
+        Future<List<NodeReply>> counted = sockets.toTarget(address, PEER_CONNECTION_NAME)
+                .compose(opened -> opened.run(SlotRequests.count(slots)))
+                .compose(counts -> NodeReply.requireAccepted(counts, error -> error));
+        return TimeLimit.within(vertx, PEER_TIMEOUT_MILLIS, counted)
+                .eventually(sockets::close)
+                .map(counts -> counts.stream().allMatch(count -> count.number() == 0)
+                        ? ""
+                        : "which already holds keys in these slots")
+                .otherwise(silent -> "which does not respond")
+                .compose(obstacle -> obstacle.isEmpty()
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(MoveProblem.MOVED_BY_HAND.message("slots " + slots.abbreviated()
+                                + " are being migrated manually to " + address + ", " + obstacle)));
     }
 }

@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.driver.PeerConnections;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
@@ -10,7 +11,6 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
-import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.bus.RedisPing;
 import io.slotkeeper.core.map.NodeId;
@@ -199,7 +199,7 @@ final class MembershipCommands {
         boolean canLogIn = options.credentials().isPresent() || options.tls().isPresent();
         return timed.probe(node.host(), node.port(), node.id())
                 .compose(answer -> answer == Presence.UNIDENTIFIED && canLogIn
-                        ? presenceOf(node, queryId.apply(RedisAddress.tcp(node.host(), node.port())))
+                        ? presenceOf(node, queryId.apply(RedisAddress.of(node)))
                         : Future.succeededFuture(answer))
                 .otherwise(Presence.NO_REPLY);
     }

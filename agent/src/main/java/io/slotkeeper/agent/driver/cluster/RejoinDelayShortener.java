@@ -1,10 +1,10 @@
 package io.slotkeeper.agent.driver.cluster;
 
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
-import io.slotkeeper.agent.slots.SlotRequests;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;

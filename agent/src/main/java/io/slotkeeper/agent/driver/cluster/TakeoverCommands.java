@@ -1,8 +1,8 @@
 package io.slotkeeper.agent.driver.cluster;
 
+import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.driver.cluster.Takeover;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.ReportedNodeState;

@@ -3,6 +3,7 @@ package io.slotkeeper.agent.node;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.ServerRelease;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -45,6 +46,11 @@ public final class InfoReply {
     /** Wraps a reply of {@code name:value} lines. Other lines are ignored. */
     public static InfoReply parse(String text) {
         return new InfoReply(text);
+    }
+
+    /** Joins the replies to several {@code INFO} commands. */
+    public static InfoReply of(List<NodeReply> sections) {
+        return new InfoReply(sections.stream().map(NodeReply::text).collect(Collectors.joining()));
     }
 
     /** Returns the index at which the field's value starts; -1 if the field is missing. */

@@ -21,4 +21,9 @@ public interface NodeOptions {
 
     /** Returns the commands that have other names on the servers. */
     RenamedCommands renamed();
+
+    /** Returns the {@linkplain #announced announced} client address. */
+    default RedisAddress announcedAddress() {
+        return RedisAddress.tcp(announced().host(), announced().port());
+    }
 }

@@ -1,10 +1,13 @@
 package io.slotkeeper.agent.node;
 
+import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * One reply from the node: a string, a number, an array, nil or an error. Callers must not modify the returned arrays
@@ -84,6 +87,11 @@ public final class NodeReply {
         return isAbsent() ? 0 : Long.parseLong(text());
     }
 
+    /** Returns whether this reply to {@code PTTL} shows that the key does not exist. */
+    public boolean isMissingKey() {
+        return number() == -2;
+    }
+
     /** Returns the number of elements of an array; 0 for any other reply. */
     public int size() {
         return elements.size();
@@ -97,6 +105,14 @@ public final class NodeReply {
     /** Returns one element of an array. */
     public NodeReply element(int index) {
         return elements.get(index);
+    }
+
+    /** Returns the value that follows a name in an array of alternating names and values. */
+    public Optional<NodeReply> field(String name) {
+        return IntStream.range(0, size() / 2)
+                .filter(i -> element(2 * i).text().equals(name))
+                .mapToObj(i -> element(2 * i + 1))
+                .findFirst();
     }
 
     /** Converts an array of alternating names and values to a map. */
@@ -121,5 +137,17 @@ public final class NodeReply {
     /** Returns the first error among the replies. */
     public static Optional<String> firstError(List<NodeReply> replies) {
         return replies.stream().filter(NodeReply::isError).findFirst().map(NodeReply::error);
+    }
+
+    /** Fails with a description of the first error among the replies, or among those of a transaction. */
+    public static Future<List<NodeReply>> requireAccepted(
+            List<NodeReply> replies, UnaryOperator<String> describeError) {
+        Optional<String> error = firstError(replies)
+                .or(() -> replies.stream()
+                        .flatMap(reply -> firstError(reply.elements).stream())
+                        .findFirst());
+        return error.isPresent()
+                ? Future.failedFuture(describeError.apply(error.get()))
+                : Future.succeededFuture(replies);
     }
 }

@@ -314,8 +314,7 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
     }
 
     private Future<Void> sendInitialProbe() {
-        List<RedisRequest> requests = new ArrayList<>();
-        RedisRequest.login(options.credentials()).ifPresent(requests::add);
+        List<RedisRequest> requests = RedisRequest.afterLogin(options.credentials());
         int skip = requests.size();
         requests.addAll(probe.requests(Depth.CONNECT));
         NodeProbe sender = probe;

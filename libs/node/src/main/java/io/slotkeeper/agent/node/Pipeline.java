@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Pipelines any number of commands on one open connection and matches each reply to its caller. Runs on the agent's
  * event loop.
  */
-final class Pipeline implements NodeCommands {
+public final class Pipeline implements NodeCommands {
     private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
 
     /** The number of bytes that a server reads at a time. */
@@ -38,7 +39,7 @@ final class Pipeline implements NodeCommands {
     private final NetSocket socket;
     private final RedisAddress address;
     private final RenamedCommands renamed;
-    private final ReplyDecoder decoder = new ReplyDecoder(MAX_BULK_BYTES, this::limit, this::onReply);
+    private final ReplyDecoder decoder;
     private final Deque<Batch> unanswered = new ArrayDeque<>();
 
     /**
@@ -50,6 +51,8 @@ final class Pipeline implements NodeCommands {
     private record HeldBatch(Batch batch, List<RedisRequest> requests) {}
 
     private Runnable closeCallback = () -> {};
+    private Consumer<NodeReply> pushListener =
+            push -> terminate(new ProtocolException("the server sent a reply without a request"));
     private boolean terminated;
 
     /** Commands that were sent together. */
@@ -64,7 +67,13 @@ final class Pipeline implements NodeCommands {
         }
     }
 
-    Pipeline(NetSocket socket, RedisAddress address, RenamedCommands renamed) {
+    /** Takes over the handlers of the socket. Must be called on its event loop. */
+    public Pipeline(NetSocket socket, RedisAddress address, RenamedCommands renamed) {
+        this(socket, address, renamed, MAX_BULK_BYTES);
+    }
+
+    Pipeline(NetSocket socket, RedisAddress address, RenamedCommands renamed, long maxBulkBytes) {
+        this.decoder = new ReplyDecoder(maxBulkBytes, this::limit, this::onReply);
         this.renamed = renamed;
         this.socket = socket;
         this.address = address;
@@ -76,6 +85,11 @@ final class Pipeline implements NodeCommands {
     /** Sets the callback that runs once, after the connection has closed and all pending requests have failed. */
     void onClose(Runnable callback) {
         closeCallback = callback;
+    }
+
+    /** Sets the receiver of messages that answer no request. Without one, such a message closes the connection. */
+    void onPush(Consumer<NodeReply> listener) {
+        pushListener = listener;
     }
 
     @Override
@@ -156,7 +170,7 @@ final class Pipeline implements NodeCommands {
 
     /** Writes the buffer. The result is not checked, because a failed write also closes the connection. */
     private void write(RespWriter out) {
-        socket.write(Buffer.buffer(out.length()).appendBytes(out.array(), 0, out.length()));
+        write(socket, out);
         out.clear();
     }
 
@@ -178,7 +192,7 @@ final class Pipeline implements NodeCommands {
     private void onReply(NodeReply reply) {
         Batch batch = unanswered.peek();
         if (batch == null) {
-            terminate(new ProtocolException("the server sent a reply without a request"));
+            pushListener.accept(reply);
             return;
         }
         batch.replies.add(reply);
@@ -226,5 +240,10 @@ final class Pipeline implements NodeCommands {
 
     SocketAddress remoteAddress() {
         return socket.remoteAddress();
+    }
+
+    /** Writes encoded commands to a socket. The writer can be reused at once. */
+    public static Future<Void> write(NetSocket socket, RespWriter commands) {
+        return socket.write(Buffer.buffer(commands.length()).appendBytes(commands.array(), 0, commands.length()));
     }
 }

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.core.protocol.Endpoint;
 import io.vertx.core.net.SocketAddress;
 import java.util.Objects;
 
@@ -21,6 +22,11 @@ public record RedisAddress(String host, int port, String path) {
     /** Returns a TCP address. */
     public static RedisAddress tcp(String host, int port) {
         return new RedisAddress(host, port, "");
+    }
+
+    /** Returns the client address of a node. */
+    public static RedisAddress of(Endpoint node) {
+        return tcp(node.host(), node.port());
     }
 
     /**

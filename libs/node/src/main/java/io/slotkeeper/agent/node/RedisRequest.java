@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A Redis command that is encoded while it is built. Once it has all its arguments, any thread may send it any number
@@ -153,6 +154,13 @@ public final class RedisRequest {
         return credentials.map(RedisRequest::login);
     }
 
+    /** Returns a mutable list of {@code AUTH}, if there are credentials, and these requests. */
+    public static List<RedisRequest> afterLogin(Optional<Credentials> credentials, RedisRequest... requests) {
+        List<RedisRequest> all = new ArrayList<>(login(credentials).stream().toList());
+        all.addAll(List.of(requests));
+        return all;
+    }
+
     /** Builds {@code AUTH}. */
     public static RedisRequest login(Credentials credentials) {
         List<String> words = new ArrayList<>(credentials.user().stream().toList());
@@ -178,5 +186,22 @@ public final class RedisRequest {
      */
     record ReplyLimit(long arrayBytes, long stringBytes) {
         static final ReplyLimit NONE = new ReplyLimit(Long.MAX_VALUE, Long.MAX_VALUE);
+    }
+
+    /** Builds {@code MEMORY USAGE}. The server samples five elements of a collection. */
+    public static RedisRequest memoryUsage(byte[] key) {
+        return of("MEMORY", "USAGE").arg(key);
+    }
+
+    /** Builds {@code MEMORY USAGE} with a sample of this many elements; 0 means all. */
+    public static RedisRequest memoryUsage(byte[] key, int samples) {
+        return memoryUsage(key).arg("SAMPLES").arg(samples);
+    }
+
+    /** Builds {@code ASKING} and the command for each key, for a node that may only import the keys' slots. */
+    public static List<RedisRequest> askingForEach(String command, List<Buffer> keys) {
+        return keys.stream()
+                .flatMap(key -> Stream.of(ASKING, of(command).arg(key)))
+                .toList();
     }
 }

@@ -76,10 +76,7 @@ public final class StallGuard {
     public StallGuard(Vertx vertx, NodeOptions options, NodeWatch node, Supplier<Optional<Long>> leaseMillis) {
         this.vertx = vertx;
         this.node = node;
-        this.address = options.redis().isUnix()
-                ? RedisAddress.tcp(
-                        options.announced().host(), options.announced().port())
-                : options.redis();
+        this.address = options.redis().isUnix() ? options.announcedAddress() : options.redis();
         this.sockets = new TimerSockets(vertx, options);
         this.leaseMillis = leaseMillis;
     }

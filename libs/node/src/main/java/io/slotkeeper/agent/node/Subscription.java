@@ -1,14 +1,7 @@
 package io.slotkeeper.agent.node;
 
-import io.slotkeeper.agent.node.RedisRequest.ReplyLimit;
-import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.NetSocket;
-import java.net.ProtocolException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -32,8 +25,6 @@ public final class Subscription {
     private Optional<NodeSockets> connection = Optional.empty();
     private OptionalLong sinceNanos = OptionalLong.empty();
     private long retryNanos = System.nanoTime();
-    /** The number of replies that are still due before the reply to {@code SUBSCRIBE}. */
-    private int loginReplies;
 
     private boolean refusalLogged;
 
@@ -58,7 +49,8 @@ public final class Subscription {
         NodeSockets sockets = new NodeSockets(vertx, options.tls());
         connection = Optional.of(sockets);
         sockets.connect(options.redis())
-                .compose(socket -> subscribe(sockets, socket))
+                .compose(socket ->
+                        subscribe(sockets, new Pipeline(socket, options.redis(), options.renamed(), MAX_MESSAGE_BYTES)))
                 .onFailure(e -> end(sockets));
     }
 
@@ -67,48 +59,26 @@ public final class Subscription {
         connection.ifPresent(this::end);
     }
 
-    private Future<Void> subscribe(NodeSockets sockets, NetSocket socket) {
-        ReplyDecoder decoder =
-                new ReplyDecoder(MAX_MESSAGE_BYTES, () -> ReplyLimit.NONE, reply -> onReply(sockets, reply));
-        socket.closeHandler(closed -> end(sockets));
-        socket.exceptionHandler(failure -> end(sockets));
-        socket.handler(chunk -> {
-            try {
-                decoder.read(chunk.getBytes());
-            } catch (ProtocolException e) {
-                LOG.debug("Failed to read a message on {}", channel, e);
-                end(sockets);
+    private Future<?> subscribe(NodeSockets sockets, Pipeline pipeline) {
+        pipeline.onClose(() -> end(sockets));
+        pipeline.onPush(push -> {
+            if (connection.equals(Optional.of(sockets))
+                    && push.size() == 3
+                    && push.element(0).text().equals("message")) {
+                listener.accept(push.element(2).text());
             }
         });
-        List<RedisRequest> requests = new ArrayList<>(
-                RedisRequest.login(options.credentials()).stream().toList());
-        requests.add(RedisRequest.SET_NAME);
-        requests.add(RedisRequest.of("SUBSCRIBE", channel));
-        loginReplies = requests.size() - 1;
-        RespWriter out = new RespWriter();
-        for (RedisRequest original : requests) {
-            RedisRequest request = original.as(options.renamed());
-            out.arrayHeader(request.size());
-            out.raw(request.words().array(), 0, request.words().length());
-        }
-        return socket.write(Buffer.buffer().appendBytes(out.array(), 0, out.length()));
-    }
-
-    private void onReply(NodeSockets sockets, NodeReply reply) {
-        if (!connection.equals(Optional.of(sockets))) {
-            return;
-        }
-        if (loginReplies > 0) {
-            loginReplies--;
-        } else if (reply.isError()) {
-            logRefusal(reply);
-            end(sockets);
-        } else if (reply.size() == 3 && reply.element(0).text().equals("message")) {
-            listener.accept(reply.element(2).text());
-        } else if (reply.size() == 3) {
-            sinceNanos = OptionalLong.of(System.nanoTime());
-            refusalLogged = false;
-        }
+        return pipeline.run(RedisRequest.afterLogin(
+                        options.credentials(), RedisRequest.SET_NAME, RedisRequest.of("SUBSCRIBE", channel)))
+                .onSuccess(replies -> {
+                    if (replies.getLast().isError()) {
+                        logRefusal(replies.getLast());
+                        end(sockets);
+                    } else if (connection.equals(Optional.of(sockets))) {
+                        sinceNanos = OptionalLong.of(System.nanoTime());
+                        refusalLogged = false;
+                    }
+                });
     }
 
     private void logRefusal(NodeReply reply) {

@@ -2,7 +2,6 @@ package io.slotkeeper.agent.node;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Opens the short-lived connections of timers. Closing one resets it, so that it leaves no socket behind. Runs on the agent's event loop. */
@@ -43,9 +42,7 @@ final class TimerSockets {
 
     /** Returns the first requests of a connection, followed by these. */
     List<RedisRequest> afterLogin(RedisRequest... requests) {
-        List<RedisRequest> all = new ArrayList<>();
-        RedisRequest.login(options.credentials()).ifPresent(all::add);
-        all.add(RedisRequest.SET_NAME);
+        List<RedisRequest> all = RedisRequest.afterLogin(options.credentials(), RedisRequest.SET_NAME);
         all.addAll(List.of(requests));
         return all;
     }

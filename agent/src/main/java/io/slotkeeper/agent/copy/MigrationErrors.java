@@ -5,14 +5,14 @@ import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.MoveProblem;
 import java.util.Set;
 
-/** Turns error replies of the target into failure messages. */
-final class TargetErrors {
+/** Turns error replies of the source, which is the agent's own node, and of the target into failure messages. */
+public final class MigrationErrors {
     private static final Set<String> LOGIN_ERRORS = Set.of("NOAUTH", "WRONGPASS");
 
-    private TargetErrors() {}
+    private MigrationErrors() {}
 
     /** Returns the failure message. It starts with a {@link MoveProblem} code if the operator has to intervene. */
-    static String describe(String reply) {
+    public static String ofTarget(String reply) {
         String error = NodeReply.withoutArguments(reply);
         String code = error.split(" ", 2)[0];
         if (code.equals("OOM")) {
@@ -35,11 +35,21 @@ final class TargetErrors {
         return "the target refused: " + error;
     }
 
-    /** Like {@link #describe}, for an error reply to {@code FUNCTION LOAD}. */
-    static String describeLibraryError(String reply) {
+    /** Like {@link #ofTarget}, for an error reply to {@code FUNCTION LOAD}. */
+    static String ofLibrary(String reply) {
         return reply.startsWith("ERR ") || reply.startsWith("NOPERM ")
                 ? MoveProblem.TARGET_REFUSES.message("the target refused one of the source's function libraries ("
                         + NodeReply.withoutArguments(reply) + ")")
-                : describe(reply);
+                : ofTarget(reply);
+    }
+
+    /**
+     * Returns the failure message. It starts with a {@link MoveProblem} code if the operator has to intervene.
+     *
+     * @param action the refused action, as a verb phrase
+     */
+    static String ofSource(String action, String error) {
+        String text = "the source refused to " + action + ": " + NodeReply.withoutArguments(error);
+        return CommandRefusal.isIn(error) ? MoveProblem.SOURCE_REFUSES.message(text) : text;
     }
 }

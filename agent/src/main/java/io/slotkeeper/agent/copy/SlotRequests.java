@@ -1,17 +1,21 @@
-package io.slotkeeper.agent.slots;
+package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
+import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
+import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Builds the {@code CLUSTER} requests that act on individual slots. */
 public final class SlotRequests {
@@ -37,17 +41,17 @@ public final class SlotRequests {
     }
 
     /** Returns the request that sets a slot to IMPORTING or MIGRATING. */
-    static RedisRequest setMigrationState(SlotStateChange.Kind state, int slot, NodeId peer) {
-        return setSlot(slot, state.name(), peer.hex());
+    public static RedisRequest setMigrationState(SlotStateChange.Kind state, int slot, NodeId peer) {
+        return slotRequest("SETSLOT", slot).arg(state.name()).arg(peer.hex());
     }
 
     public static RedisRequest setOwner(int slot, NodeId owner) {
-        return setSlot(slot, "NODE", owner.hex());
+        return slotRequest("SETSLOT", slot).arg("NODE").arg(owner.hex());
     }
 
     /** Returns the request that clears the IMPORTING or MIGRATING state of a slot. */
     public static RedisRequest setStable(int slot) {
-        return setSlot(slot, "STABLE");
+        return slotRequest("SETSLOT", slot).arg("STABLE");
     }
 
     /** Returns the request that unassigns a slot on this node only. The slot's keys stay. */
@@ -87,24 +91,16 @@ public final class SlotRequests {
         return RedisRequest.of("CLUSTER", "FORGET", node.hex());
     }
 
-    private static RedisRequest setSlot(int slot, String... words) {
-        RedisRequest request = slotRequest("SETSLOT", slot);
-        for (String word : words) {
-            request.arg(word);
-        }
-        return request;
-    }
-
     private static RedisRequest slotRequest(String subcommand, int slot) {
         return RedisRequest.of("CLUSTER").arg(subcommand).arg(slot);
     }
 
     /** Returns one {@code COUNTKEYSINSLOT} request for each slot, in ascending slot order. */
-    static List<RedisRequest> count(SlotSet slots) {
+    public static List<RedisRequest> count(SlotSet slots) {
         return slots.stream().mapToObj(SlotRequests::count).toList();
     }
 
-    static RedisRequest count(int slot) {
+    public static RedisRequest count(int slot) {
         return slotRequest("COUNTKEYSINSLOT", slot);
     }
 
@@ -116,14 +112,19 @@ public final class SlotRequests {
         if (slots.isEmpty()) {
             return List.of();
         }
-        List<String> all = slots.stream().mapToObj(Integer::toString).toList();
+        int[] all = slots.stream().toArray();
         List<RedisRequest> requests = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += MAX_SLOTS_PER_REQUEST) {
-            List<String> words = new ArrayList<>(List.of(subcommand));
-            words.addAll(all.subList(from, Math.min(all.size(), from + MAX_SLOTS_PER_REQUEST)));
-            requests.add(RedisRequest.of("CLUSTER", words));
+        for (int from = 0; from < all.length; from += MAX_SLOTS_PER_REQUEST) {
+            requests.add(withSlots(
+                    subcommand, Arrays.stream(all, from, Math.min(all.length, from + MAX_SLOTS_PER_REQUEST))));
         }
         return requests;
+    }
+
+    static RedisRequest withSlots(String subcommand, IntStream slots) {
+        RedisRequest request = RedisRequest.of("CLUSTER", subcommand);
+        slots.forEach(request::arg);
+        return request;
     }
 
     /**
@@ -133,14 +134,7 @@ public final class SlotRequests {
      */
     public static List<RedisRequest> unassign(SlotSet slots) {
         // Avoid a transaction, which Redis 7.0 refuses when it is out of memory.
-        List<String> words = new ArrayList<>(List.of("DELSLOTS"));
-        slots.stream().mapToObj(Integer::toString).forEach(words::add);
-        return slots.isEmpty() ? List.of() : List.of(RedisRequest.of("CLUSTER", words));
-    }
-
-    /** Returns {@code MEMORY USAGE} for a key. The server samples only a few elements of a collection. */
-    static RedisRequest memoryUsage(byte[] key) {
-        return RedisRequest.of("MEMORY").arg("USAGE").arg(key);
+        return slots.isEmpty() ? List.of() : List.of(withSlots("DELSLOTS", slots.stream()));
     }
 
     /** Returns the request that lists up to {@code count} keys of a slot. */
@@ -152,5 +146,10 @@ public final class SlotRequests {
     public static OptionalLong epochIn(String text) {
         Matcher answer = EPOCH_REPLY.matcher(text);
         return answer.matches() ? OptionalLong.of(Long.parseLong(answer.group(1))) : OptionalLong.empty();
+    }
+
+    /** Reads the node's view of its cluster. */
+    public static Future<ClusterNodesReply> readNodes(NodeCommands node) {
+        return node.run(CLUSTER_NODES).map(reply -> ClusterNodesReply.parse(reply.text()));
     }
 }
