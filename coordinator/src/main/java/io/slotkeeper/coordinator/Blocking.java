@@ -15,16 +15,21 @@ public final class Blocking {
      */
     public static <T> Future<T> call(String name, Supplier<T> call) {
         Promise<T> promise = Promise.promise();
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        promise.complete(call.get());
-                    } catch (RuntimeException e) {
-                        promise.fail(e);
-                    }
-                },
-                name);
-        thread.start();
+        Thread.ofPlatform().name(name).start(() -> {
+            try {
+                promise.complete(call.get());
+            } catch (RuntimeException e) {
+                promise.fail(e);
+            }
+        });
         return promise.future();
+    }
+
+    /** Like {@link #call}, for work without a result. */
+    public static Future<Void> run(String name, Runnable work) {
+        return call(name, () -> {
+            work.run();
+            return null;
+        });
     }
 }

@@ -20,7 +20,7 @@ import io.slotkeeper.coordinator.api.WaitingApi;
 import io.slotkeeper.coordinator.consensus.Admission;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.coordinator.consensus.ConsensusOptions;
-import io.slotkeeper.coordinator.consensus.KnownGroup;
+import io.slotkeeper.coordinator.consensus.DataDirectory;
 import io.slotkeeper.coordinator.consensus.RatisConsensusLog;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.slotkeeper.coordinator.control.Control;
@@ -30,7 +30,6 @@ import io.slotkeeper.coordinator.group.GroupView;
 import io.slotkeeper.coordinator.group.KnownSeeds;
 import io.slotkeeper.coordinator.group.PeerAddresses;
 import io.slotkeeper.coordinator.group.PresenceRecorder;
-import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.notify.Notifications;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
 import io.slotkeeper.coordinator.publish.CurrencyCheck;
@@ -45,10 +44,13 @@ import io.slotkeeper.core.map.Node;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -76,7 +78,9 @@ public final class Coordinator {
 
     private final CoordinatorOptions options;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final StartedComponents parts = new StartedComponents();
+    /** The actions that stop the started components, newest first. */
+    private final Deque<Supplier<Future<Void>>> stops = new ConcurrentLinkedDeque<>();
+
     private final Promise<Void> cancelled = Promise.promise();
     private final Control control;
     private final boolean alone;
@@ -90,7 +94,9 @@ public final class Coordinator {
     private Coordinator(CoordinatorOptions options) {
         this.options = options;
         // The group may have grown or shrunk since --peers was configured, so the data directory takes precedence.
-        this.alone = KnownGroup.size(options.dataDir()).orElse(options.peers().size()) == 1;
+        this.alone = DataDirectory.groupSize(options.dataDir())
+                        .orElse(options.peers().size())
+                == 1;
         this.control = new Control(options.id(), options.zone(), options.control(), options.drills(), registry);
         BuildInfo.current().bindTo(registry);
         new JvmMemoryMetrics().bindTo(registry);
@@ -120,12 +126,16 @@ public final class Coordinator {
 
     private Future<Void> startParts() {
         options.identity().ifPresent(this::watchCertificates);
-        Future<ClusterBus> joining = HazelcastBus.start(busOptions()).onSuccess(bus -> parts.add(bus::close));
-        boolean bootstrapsAlone = alone && KnownGroup.size(options.dataDir()).isEmpty();
+        Future<ClusterBus> joining = HazelcastBus.start(busOptions()).onSuccess(bus -> stops.push(bus::close));
+        boolean bootstrapsAlone =
+                alone && DataDirectory.groupSize(options.dataDir()).isEmpty();
         WarmUp warmUp = WarmUp.start(options.control().warmUpRounds(), bootstrapsAlone);
         Future<ClusterBus> ready = Future.join(joining, warmUp.beforeServing())
                 .compose(v -> Access.open(joining.result().vertx(), options.access()))
-                .onSuccess(this::useAccess)
+                .onSuccess(opened -> {
+                    access = opened;
+                    onStop(opened::close);
+                })
                 .map(v -> joining.result());
         Future<Void> started = alone ? startAlone(ready) : ready.compose(this::startInGroup);
         return started.onSuccess(v -> warmUp.finish(joining.result().vertx(), control::hasCommandsInFlight));
@@ -134,7 +144,7 @@ public final class Coordinator {
     private void watchCertificates(ClusterIdentity identity) {
         identity.watch();
         identity.registerMetrics(registry);
-        parts.addImmediate(identity::close);
+        onStop(identity::close);
     }
 
     private Future<Void> startAlone(Future<ClusterBus> ready) {
@@ -162,10 +172,7 @@ public final class Coordinator {
                 .compose(opened -> {
                     group.opened(opened);
                     return opened.isJoining()
-                            ? Blocking.call("rejoin", () -> {
-                                group.rejoin(opened);
-                                return opened;
-                            })
+                            ? Blocking.run("rejoin", () -> group.rejoin(opened)).map(opened)
                             : Future.succeededFuture(opened);
                 })
                 .compose(opened -> serve(opened, bus));
@@ -183,7 +190,7 @@ public final class Coordinator {
         return WaitingApi.start(vertx, access, options.host(), options.httpPort(), text)
                 .onSuccess(api -> {
                     waiting = Optional.of(api);
-                    parts.add(api::close);
+                    stops.push(api::close);
                 })
                 .mapEmpty();
     }
@@ -196,10 +203,7 @@ public final class Coordinator {
     private void logStarted(ConsensusLog started) {
         log = started;
         // Closing blocks, so it must run neither on the log's own thread nor on an event loop.
-        parts.add(() -> Blocking.call("close-log", () -> {
-            started.close();
-            return null;
-        }));
+        stops.push(() -> Blocking.run("close-log", started::close));
     }
 
     private Future<Void> serve(ConsensusLog consensus, ClusterBus bus) {
@@ -211,23 +215,24 @@ public final class Coordinator {
         publisher.addChannel(new RedisChannel(
                 bus.controlVertx(), bus.transport(), publisher::current, control::isLeader, metrics)::published);
         EventBusApi busApi = new EventBusApi(vertx, bus.isEventBusShared(), control, publisher);
-        parts.add(control::stop);
+        stops.push(control::stop);
         Notifications notifications =
                 new Notifications(options.notifications(), consensus::state, control::isLeader, registry);
-        parts.addImmediate(notifications::close);
+        onStop(notifications::close);
         KnownSeeds.saveOnJoin(bus, options.dataDir());
-        MemberStates memberStates = trackMembers(control.members(), bus, consensus);
+        control.members().follow(bus, self());
+        every(vertx, PRUNE_MEMBERS_MILLIS, this::pruneMembers);
         GroupReconfigurer reconfigurer = new GroupReconfigurer(options.id(), bus, consensus);
         Future<Void> controlStarted = control.start(bus, consensus, publisher);
         SiteLink sites = control.sites();
         sites.start(publisher::setLeaderContact);
-        parts.addImmediate(sites::stop);
+        onStop(sites::stop);
         // A standby's log proves nothing about the active group's.
         publisher.checkCurrencyWith(() -> currency.isCurrent().map(current -> current && sites.isActive()));
         return controlStarted
-                .onSuccess(started -> parts.addImmediate(StandbyMetrics.start(vertx, registry, control, sites)))
+                .onSuccess(started -> onStop(StandbyMetrics.start(vertx, registry, control, sites)))
                 .onSuccess(started -> notifications.start())
-                .onSuccess(started -> parts.addImmediate(LeaderlessWatch.start(vertx, publisher, control::overview)))
+                .onSuccess(started -> onStop(LeaderlessWatch.start(vertx, publisher, control::overview)))
                 .compose(v -> catchUp(
                         vertx,
                         alone
@@ -243,16 +248,20 @@ public final class Coordinator {
                                 access,
                                 view,
                                 reconfigurer,
-                                memberStates,
+                                control.members(),
                                 sites,
                                 options.clusterName()),
                         new HttpApiOptions(options.host(), options.httpPort(), HTTP_EVENT_LOOPS)))
                 .compose(api -> {
                     http = api;
-                    parts.add(api::close);
+                    stops.push(api::close);
                     PeerAddresses peerAddresses = view.start(bus, consensus, httpPort());
-                    parts.addImmediate(peerAddresses::stop);
-                    recordPresence(vertx);
+                    onStop(peerAddresses::stop);
+                    PresenceRecorder presence = new PresenceRecorder(control::submit);
+                    every(
+                            vertx,
+                            PresenceRecorder.INTERVAL_MILLIS,
+                            () -> presence.check(view.members(), control.isLeader()));
                     return busApi.start();
                 })
                 .compose(v -> startBridge(vertx, publisher))
@@ -265,34 +274,14 @@ public final class Coordinator {
                         httpPort()));
     }
 
-    private void recordPresence(Vertx vertx) {
-        PresenceRecorder recorder = new PresenceRecorder(control::submit);
-        long timer = vertx.setPeriodic(
-                PresenceRecorder.INTERVAL_MILLIS, due -> recorder.check(view.members(), control.isLeader()));
-        parts.addImmediate(() -> vertx.cancelTimer(timer));
-    }
-
-    private MemberStates trackMembers(MemberStates states, ClusterBus bus, ConsensusLog consensus) {
-        states.follow(bus, self());
-        long timer = bus.vertx()
-                .setPeriodic(
-                        PRUNE_MEMBERS_MILLIS,
-                        due -> states.retain(
-                                consensus.state().nodes().values().stream()
-                                        .map(Node::agent)
-                                        .collect(Collectors.toSet()),
-                                consensus.voters().stream().map(Voter::id).collect(Collectors.toSet())));
-        parts.addImmediate(() -> bus.vertx().cancelTimer(timer));
-        return states;
+    private void pruneMembers() {
+        Set<String> agents =
+                log.state().nodes().values().stream().map(Node::agent).collect(Collectors.toSet());
+        control.members().retain(agents, log.voters().stream().map(Voter::id).collect(Collectors.toSet()));
     }
 
     private BusMember self() {
         return new BusMember(options.id(), BusMember.Role.COORDINATOR, options.zone());
-    }
-
-    private void useAccess(Access opened) {
-        access = opened;
-        parts.addImmediate(opened::close);
     }
 
     private static boolean isLocal(String host) {
@@ -329,7 +318,7 @@ public final class Coordinator {
         return options.bridgePort() == 0
                 ? Future.succeededFuture()
                 : TcpBridge.start(vertx, options.host(), options.bridgePort(), access, publisher)
-                        .onSuccess(bridge -> parts.add(bridge::close))
+                        .onSuccess(bridge -> stops.push(bridge::close))
                         .mapEmpty();
     }
 
@@ -337,14 +326,13 @@ public final class Coordinator {
         var sources = new TopologyPort.Sources(control, publisher, bus.transport(), advertisedHost());
         return TopologyPort.start(
                         bus.vertx(), options.host(), options.topology().withApiAccess(options.access()), sources)
-                .onSuccess(port -> parts.add(port::close))
+                .onSuccess(port -> stops.push(port::close))
                 .mapEmpty();
     }
 
     /** Returns the host at which the other coordinators reach this one. The host may be a DNS name. */
     private String advertisedHost() {
-        String raft = options.peers().get(options.id());
-        return raft.substring(0, raft.lastIndexOf(':')).replaceAll("[\\[\\]]", "");
+        return Voter.hostOf(options.peers().get(options.id())).replaceAll("[\\[\\]]", "");
     }
 
     private ConsensusOptions consensusOptions() {
@@ -367,15 +355,32 @@ public final class Coordinator {
                 options.identity());
     }
 
+    private void onStop(Runnable stop) {
+        stops.push(() -> {
+            stop.run();
+            return Future.succeededFuture();
+        });
+    }
+
+    private void every(Vertx vertx, long millis, Runnable task) {
+        long timer = vertx.setPeriodic(millis, _ -> task.run());
+        onStop(() -> vertx.cancelTimer(timer));
+    }
+
     /**
      * Transfers the leadership, then stops all components in reverse start order. If a component fails to stop, the
      * remaining components are still stopped, and the returned future fails.
      */
     public synchronized Future<Void> stop() {
-        Future<Void> handedOver = log == null
+        Future<Void> stopped = log == null
                 ? Future.succeededFuture()
                 : Blocking.call("hand-over", log::transferLeadership).mapEmpty();
-        return parts.stopAfter(handedOver);
+        while (!stops.isEmpty()) {
+            Supplier<Future<Void>> next = stops.pop();
+            stopped = stopped.transform(before -> next.get()
+                    .compose(_ -> before.succeeded() ? Future.succeededFuture() : Future.failedFuture(before.cause())));
+        }
+        return stopped;
     }
 
     /** Returns the port of the REST and WebSocket interface. */

@@ -88,6 +88,6 @@ final class WarmUp {
     }
 
     private static Future<Integer> runRounds(int rounds) {
-        return Blocking.call("jit-warm-up", () -> WarmUpScenario.run(rounds));
+        return Blocking.call("jit-warm-up", () -> WarmUpScenario.run(rounds, () -> {}));
     }
 }

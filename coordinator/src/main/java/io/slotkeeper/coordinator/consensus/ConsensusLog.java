@@ -167,4 +167,19 @@ public interface ConsensusLog {
         /** Called when this coordinator is no longer the leader. {@code leader} is the new leader, if known. */
         void leadershipLost(Optional<String> leader);
     }
+
+    /** Signals that a proposal was definitely not committed, because this coordinator is not the leader. Retry on the leader. */
+    final class NotLeaderException extends RuntimeException {
+        NotLeaderException(Optional<String> leader) {
+            super("this coordinator is not the leader; "
+                    + leader.map(id -> "ask " + id).orElse("no leader is known yet"));
+        }
+    }
+
+    /** Signals that a proposal may or may not be committed, now or later. Read the state again before retrying. */
+    final class UncertainProposalException extends RuntimeException {
+        UncertainProposalException(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
 }

@@ -45,19 +45,21 @@ public record ConsensusOptions(
                     + "; list it in --peers as " + id + "=host:port");
         }
         peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
-        peers.values().forEach(ConsensusOptions::requireAddress);
+        for (String address : peers.values()) {
+            if (!address.matches(".+:\\d{1,5}")) {
+                throw new IllegalArgumentException("peer address " + address + " is not host:port");
+            }
+        }
     }
 
-    private static void requireAddress(String address) {
-        if (!address.matches(".+:\\d{1,5}")) {
-            throw new IllegalArgumentException("peer address " + address + " is not host:port");
-        }
+    /** Returns this coordinator's own {@code host:port}. */
+    String address() {
+        return peers.get(id);
     }
 
     /** Returns the host that this coordinator binds to. May block on a DNS lookup. */
     String host() {
-        String address = peers.get(id);
-        String host = address.substring(0, address.lastIndexOf(':'));
+        String host = Voter.hostOf(address());
         return fallbackHost.filter(fallback -> !isOfThisMachine(host)).orElse(host);
     }
 
@@ -73,8 +75,7 @@ public record ConsensusOptions(
 
     /** Returns the port that this coordinator listens on. */
     int port() {
-        String address = peers.get(id);
-        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+        return Voter.portOf(address());
     }
 
     /** Derives the Raft group ID from the name of a group. */

@@ -10,20 +10,6 @@ package io.slotkeeper.coordinator.consensus;
  *     election
  */
 record ConsensusTuning(long snapshotEvery, long proposeTimeoutMillis, int segmentBytes, long electionTimeoutMillis) {
-    private static final int SEGMENT_BYTES = 8 << 20;
-    private static final long ELECTION_TIMEOUT_MILLIS = 300;
 
-    static final ConsensusTuning DEFAULT = new ConsensusTuning(10_000, 5_000);
-
-    ConsensusTuning(long snapshotEvery, long proposeTimeoutMillis) {
-        this(snapshotEvery, proposeTimeoutMillis, SEGMENT_BYTES, ELECTION_TIMEOUT_MILLIS);
-    }
-
-    ConsensusTuning withSegmentBytes(int bytes) {
-        return new ConsensusTuning(snapshotEvery, proposeTimeoutMillis, bytes, electionTimeoutMillis);
-    }
-
-    ConsensusTuning withElectionTimeoutMillis(long millis) {
-        return new ConsensusTuning(snapshotEvery, proposeTimeoutMillis, segmentBytes, millis);
-    }
+    static final ConsensusTuning DEFAULT = new ConsensusTuning(10_000, 5_000, 8 << 20, 300);
 }

@@ -1,12 +1,14 @@
 package io.slotkeeper.coordinator.consensus;
 
+import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
+import io.slotkeeper.coordinator.consensus.GroupManifest.State;
 import io.slotkeeper.coordinator.consensus.workaround.VoteFile;
 import io.slotkeeper.core.raftlog.ClusterState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -14,7 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -30,7 +32,7 @@ import java.util.stream.Stream;
  * seeds       the last known addresses of the other coordinators, for the next start
  * </pre>
  */
-final class DataDirectory implements AutoCloseable {
+public final class DataDirectory implements AutoCloseable {
     private static final String LOCK = "lock";
     private static final String RAFT = "raft";
     private static final long FIRST_TERM = 1;
@@ -41,10 +43,11 @@ final class DataDirectory implements AutoCloseable {
     private static final Set<String> ALLOWED_WHEN_EMPTY =
             Set.of(LOCK, Watermark.FILE, GroupManifest.TEMPORARY, "lost+found");
 
+    private final ConsensusOptions options;
     private final Path root;
     private final FileChannel lock;
+    /** Null while the directory belongs to no group. */
     private volatile GroupManifest manifest;
-    private String address;
     /** The addresses that other coordinators have reported for themselves, by ID. */
     private final Map<String, String> reportedAddresses = new HashMap<>();
 
@@ -53,9 +56,25 @@ final class DataDirectory implements AutoCloseable {
     private VoteFile voteFile;
     private boolean isNew;
 
-    private DataDirectory(Path root, FileChannel lock) {
-        this.root = root;
-        this.lock = lock;
+    private DataDirectory(ConsensusOptions options) {
+        this.options = options;
+        this.root = options.dataDir();
+        this.lock = lock(root);
+    }
+
+    /**
+     * Returns the number of voters recorded in a directory, without opening it. Returns empty if the directory belongs to no group, or if
+     * its coordinator is not a voter. Errors are ignored here, and reported when the directory is opened.
+     */
+    public static OptionalInt groupSize(Path dataDir) {
+        try {
+            GroupManifest manifest = GroupManifest.read(dataDir);
+            return manifest.state() == State.SETTLED
+                    ? OptionalInt.of(manifest.peers().split(",").length)
+                    : OptionalInt.empty();
+        } catch (IOException | DataDirectoryException e) {
+            return OptionalInt.empty();
+        }
     }
 
     /**
@@ -65,24 +84,17 @@ final class DataDirectory implements AutoCloseable {
      * @throws DataDirectoryException if the directory is damaged or unusable
      */
     static DataDirectory open(ConsensusOptions options, Admission admission) {
-        return locked(options.dataDir(), directory -> directory.prepare(options, admission));
+        return locked(options, directory -> directory.prepare(admission));
     }
 
     /**
-     * Locks a directory that no coordinator has used.
+     * Initializes a directory that no coordinator has used from a state. The result looks like a follower that has installed a snapshot and has
+     * not voted yet.
      *
-     * @throws DataDirectoryException if the directory is not empty
+     * @throws DataDirectoryException if the directory is not empty, or cannot be written
      */
-    static DataDirectory openUnused(ConsensusOptions options) {
-        return locked(options.dataDir(), directory -> {
-            if (Files.exists(directory.root.resolve(GroupManifest.FILE))) {
-                throw DataDirectoryException.unusable(
-                        directory.root,
-                        "it already contains a coordinator's Raft log",
-                        "choose an empty --data-dir, or move this directory away first");
-            }
-            directory.requireEmpty();
-        });
+    static void create(ConsensusOptions options, String group, ClusterState state) {
+        locked(options, directory -> directory.initializeFrom(group, state)).close();
     }
 
     /** A step that must succeed before the directory is used. */
@@ -91,43 +103,48 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /** Locks the directory and runs the initializer. Releases the lock if the initializer fails. */
-    private static DataDirectory locked(Path root, Initializer initializer) {
-        DataDirectory directory = new DataDirectory(root, lock(root));
+    private static DataDirectory locked(ConsensusOptions options, Initializer initializer) {
+        DataDirectory directory = new DataDirectory(options);
         try {
             initializer.initialize(directory);
             return directory;
         } catch (IOException e) {
             directory.close();
-            throw inaccessible(root, e);
+            throw inaccessible(directory.root, e);
         } catch (RuntimeException e) {
             directory.close();
             throw e;
         }
     }
 
-    /**
-     * Initializes the directory from a state. The result looks like a follower that has installed a snapshot and has
-     * not voted yet.
-     */
-    void initializeFrom(ConsensusOptions options, String group, ClusterState state) throws IOException {
+    private void initializeFrom(String group, ClusterState state) throws IOException {
+        if (Files.exists(root.resolve(GroupManifest.FILE))) {
+            throw DataDirectoryException.unusable(
+                    root,
+                    "it already contains a coordinator's Raft log",
+                    "choose an empty --data-dir, or move this directory away first");
+        }
+        requireEmpty();
         Watermark.create(root);
         Path log = storage().resolve(options.groupId(group).toString());
         Files.createDirectories(log.resolve("current"));
         Files.createDirectories(log.resolve("sm"));
-        Files.writeString(
-                VoteFile.in(log),
-                "term=" + FIRST_TERM + "\nvotedFor=\n",
-                StandardOpenOption.CREATE,
-                StandardOpenOption.SYNC);
+        Fsync.write(VoteFile.in(log), ("term=" + FIRST_TERM + "\nvotedFor=\n").getBytes(StandardCharsets.UTF_8));
         SnapshotFile.writeFirst(log.resolve("sm"), FIRST_TERM, state);
-        GroupManifest.of(options, group).write(root);
+        write(GroupManifest.of(options, group, options.id(), State.SETTLED));
     }
 
-    private void prepare(ConsensusOptions options, Admission admission) throws IOException {
-        address = options.peers().get(options.id());
-        AdmissionCandidate candidate = new AdmissionCandidate(options);
-        admission.admit(candidate);
-        manifest = candidate.manifest.orElseThrow();
+    private void prepare(Admission admission) throws IOException {
+        if (Files.exists(root.resolve(GroupManifest.FILE))) {
+            manifest = GroupManifest.read(root);
+            manifest.requireOwn(options, root);
+            if (manifest.state() == State.CLEARING) {
+                clear();
+            }
+        } else {
+            requireEmpty();
+        }
+        admission.admit(this);
         watermark = Watermark.open(root);
         Path group = storage().resolve(options.groupId(manifest.group()).toString());
         isNew = !Files.exists(group) && watermark.value() == Watermark.NONE;
@@ -138,100 +155,72 @@ final class DataDirectory implements AutoCloseable {
         voteFile = VoteFile.withReserve(root, group);
     }
 
-    /** Presents this directory to the {@link Admission} check. */
-    private final class AdmissionCandidate implements Admission.Candidate {
-        private final ConsensusOptions options;
-        private Optional<GroupManifest> manifest = Optional.empty();
+    /** Returns how far this coordinator has come in its group. */
+    public DirectoryState directoryState() {
+        if (manifest == null) {
+            return DirectoryState.EMPTY;
+        }
+        if (isJoining()) {
+            return DirectoryState.REPLACING;
+        }
+        return Files.exists(storage()) ? DirectoryState.MEMBER : DirectoryState.READY;
+    }
 
-        AdmissionCandidate(ConsensusOptions options) throws IOException {
-            this.options = options;
-            if (Files.exists(root.resolve(GroupManifest.FILE))) {
-                GroupManifest found = GroupManifest.read(root);
-                found.requireOwn(options, root);
-                manifest = Optional.of(found);
-                if (found.state() == GroupManifest.State.CLEARING) {
-                    clear();
-                }
-            } else {
-                requireEmpty();
+    /** Returns the name of the group that the directory belongs to; empty if there is none. */
+    public String group() {
+        return manifest == null ? "" : manifest.group();
+    }
+
+    /** Returns the voters of that group, as last recorded in the directory. */
+    public List<Voter> voters() {
+        return manifest == null ? List.of() : manifest.voters();
+    }
+
+    /** Records the address that another coordinator reports for itself. It overrides the one in {@code --peers}. */
+    public void recordAddress(String id, String address) {
+        reportedAddresses.put(id, address);
+    }
+
+    /** Assigns the empty directory to a group that is being formed. The change is on disk when this method returns. */
+    public void enter(String group) {
+        assign(GroupManifest.of(options, group, options.id(), State.SETTLED));
+    }
+
+    /** Prepares the directory for joining a group under the given voter name. Deletes any existing log. */
+    public void join(String group, String name) {
+        assign(GroupManifest.of(options, group, name, manifest == null ? State.REPLACING : State.CLEARING));
+    }
+
+    private void assign(GroupManifest next) {
+        try {
+            if (manifest == null) {
+                Watermark.create(root);
             }
-        }
-
-        @Override
-        public Admission.DirectoryState directoryState() {
-            if (manifest.isEmpty()) {
-                return Admission.DirectoryState.EMPTY;
+            write(next);
+            if (next.state() == State.CLEARING) {
+                clear();
             }
-            if (manifest.get().state() == GroupManifest.State.REPLACING) {
-                return Admission.DirectoryState.REPLACING;
-            }
-            return Files.exists(storage()) ? Admission.DirectoryState.MEMBER : Admission.DirectoryState.READY;
+        } catch (IOException e) {
+            throw inaccessible(root, e);
         }
+    }
 
-        @Override
-        public Optional<String> group() {
-            return manifest.map(GroupManifest::group);
-        }
-
-        @Override
-        public List<Voter> voters() {
-            return manifest.map(GroupManifest::voters).orElse(List.of());
-        }
-
-        @Override
-        public void enter(String group, Admission.DirectoryState directoryState) {
-            if (directoryState == Admission.DirectoryState.REPLACING) {
-                join(group, options.id());
-                return;
-            }
-            try {
-                if (manifest.isEmpty()) {
-                    Watermark.create(root);
-                }
-                write(GroupManifest.of(options, group));
-            } catch (IOException e) {
-                throw inaccessible(root, e);
-            }
-        }
-
-        @Override
-        public void recordAddress(String id, String address) {
-            reportedAddresses.put(id, address);
-        }
-
-        @Override
-        public void join(String group, String name) {
-            GroupManifest joining = GroupManifest.joining(options, group, name);
-            try {
-                if (manifest.isEmpty()) {
-                    Watermark.create(root);
-                    write(joining);
-                } else {
-                    write(joining.in(GroupManifest.State.CLEARING));
-                    clear();
-                }
-            } catch (IOException e) {
-                throw inaccessible(root, e);
-            }
-        }
-
-        /** Deletes the log. Safe to repeat after a crash, because the manifest is updated last. */
-        private void clear() throws IOException {
-            if (Files.exists(storage())) {
-                try (Stream<Path> files = Files.walk(storage())) {
-                    for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                        Files.delete(file);
-                    }
+    /** Deletes the log. Safe to repeat after a crash, because the manifest is updated last. */
+    private void clear() throws IOException {
+        if (Files.exists(storage())) {
+            try (Stream<Path> files = Files.walk(storage())) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
                 }
             }
-            Watermark.create(root);
-            write(manifest.orElseThrow().in(GroupManifest.State.REPLACING));
         }
+        Watermark.create(root);
+        write(manifest.in(State.REPLACING));
+    }
 
-        private void write(GroupManifest next) throws IOException {
-            next.write(root);
-            manifest = Optional.of(next);
-        }
+    private void write(GroupManifest next) throws IOException {
+        next.write(root);
+        manifest = next;
     }
 
     private static FileChannel lock(Path root) {
@@ -239,8 +228,7 @@ final class DataDirectory implements AutoCloseable {
             Files.createDirectories(root);
             FileChannel channel =
                     FileChannel.open(root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            FileLock held = tryLock(channel);
-            if (held == null) {
+            if (!tryLock(channel)) {
                 channel.close();
                 throw DataDirectoryException.unusable(
                         root, "another process is using it", "stop that coordinator or choose another --data-dir");
@@ -251,11 +239,11 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static FileLock tryLock(FileChannel channel) throws IOException {
+    private static boolean tryLock(FileChannel channel) throws IOException {
         try {
-            return channel.tryLock();
+            return channel.tryLock() != null;
         } catch (OverlappingFileLockException e) {
-            return null;
+            return false;
         }
     }
 
@@ -272,7 +260,7 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    static DataDirectoryException inaccessible(Path root, IOException cause) {
+    private static DataDirectoryException inaccessible(Path root, IOException cause) {
         return DataDirectoryException.unusable(
                 root,
                 "it cannot be read and written (" + cause + ")",
@@ -296,14 +284,9 @@ final class DataDirectory implements AutoCloseable {
         return watermark;
     }
 
-    /** Returns the name of the group that the directory belongs to. */
-    String group() {
-        return manifest.group();
-    }
-
     /** Returns this coordinator with its current address. */
     Voter self() {
-        return new Voter(manifest.name(), address);
+        return new Voter(manifest.name(), options.address());
     }
 
     /**
@@ -313,14 +296,14 @@ final class DataDirectory implements AutoCloseable {
      * <p>A founding member's address is the one that it reports, or else the one in {@code --peers}. The recorded
      * addresses may be outdated, because a whole group can be restarted at new addresses.
      */
-    List<Voter> initialVoters(Map<String, String> peers) {
+    List<Voter> initialVoters() {
         if (isJoining()) {
             return List.of();
         }
-        Map<String, String> addresses = new HashMap<>(peers);
+        Map<String, String> addresses = new HashMap<>(options.peers());
         addresses.putAll(reportedAddresses);
         List<Voter> last = manifest.voters().isEmpty()
-                ? peers.entrySet().stream()
+                ? options.peers().entrySet().stream()
                         .map(peer -> new Voter(peer.getKey(), peer.getValue()))
                         .toList()
                 : manifest.voters();
@@ -331,11 +314,11 @@ final class DataDirectory implements AutoCloseable {
 
     /** Returns whether this coordinator still has to be added to the group. */
     boolean isJoining() {
-        return manifest.state() == GroupManifest.State.REPLACING;
+        return manifest.state() == State.REPLACING;
     }
 
     /** Records that this coordinator has been added to the group or removed from it. */
-    synchronized void setState(GroupManifest.State state) {
+    synchronized void setState(State state) {
         replace(manifest.in(state));
     }
 
@@ -349,8 +332,7 @@ final class DataDirectory implements AutoCloseable {
 
     private void replace(GroupManifest next) {
         try {
-            next.write(root);
-            manifest = next;
+            write(next);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the manifest of " + root, e);
         }

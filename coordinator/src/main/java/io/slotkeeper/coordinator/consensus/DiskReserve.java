@@ -1,11 +1,11 @@
 package io.slotkeeper.coordinator.consensus;
 
+import io.slotkeeper.coordinator.consensus.workaround.VoteFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,17 +13,12 @@ import org.slf4j.LoggerFactory;
  * A file that reserves disk space in the data directory. The file is deleted when the disk is full, so that the log has
  * space for its final writes.
  */
-final class DiskReserve {
+record DiskReserve(Path file) {
     static final String FILE = "spare";
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskReserve.class);
     private static final int BYTES = 64 << 10;
-
-    private final Path file;
-
-    private DiskReserve(Path file) {
-        this.file = file;
-    }
+    private static final long POLL_MILLIS = 1000;
 
     /**
      * Reserves the space.
@@ -33,7 +28,7 @@ final class DiskReserve {
     static DiskReserve allocate(Path directory) {
         DiskReserve reserve = new DiskReserve(directory.resolve(FILE));
         try {
-            fill(reserve.file);
+            Fsync.write(reserve.file, new byte[BYTES]);
             reserve.requireFreeSpace();
             return reserve;
         } catch (IOException e) {
@@ -47,27 +42,39 @@ final class DiskReserve {
     }
 
     /**
-     * Checks that the disk has free space. The reported usable space excludes blocks reserved for root, so a low value
-     * is verified with a test write.
+     * Detects a full disk within one second. The log preallocates its space, so it might not notice a full disk for days. Blocks until the
+     * disk can no longer be written, or the thread is interrupted.
+     *
+     * @param onFull called once with the cause
      */
-    void requireFreeSpace() throws IOException {
-        if (file.getParent().toFile().getUsableSpace() < BYTES) {
-            Path trial = file.resolveSibling(FILE + ".trial");
-            try {
-                fill(trial);
-            } finally {
-                Files.deleteIfExists(trial);
+    void watch(VoteFile vote, Consumer<IOException> onFull) {
+        try {
+            while (true) {
+                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+                requireFreeSpace();
+                vote.requireNotEmpty();
             }
+        } catch (IOException e) {
+            if (!Thread.currentThread().isInterrupted()) {
+                onFull.accept(e);
+            }
+        } catch (InterruptedException e) {
+            // The coordinator is shutting down.
         }
     }
 
-    private static void fill(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            ByteBuffer zeros = ByteBuffer.allocate(BYTES);
-            while (zeros.hasRemaining()) {
-                channel.write(zeros);
+    /**
+     * Checks that the disk has free space. The reported usable space excludes blocks reserved for root, so a low value
+     * is verified with a test write.
+     */
+    private void requireFreeSpace() throws IOException {
+        if (file.getParent().toFile().getUsableSpace() < BYTES) {
+            Path trial = file.resolveSibling(FILE + ".trial");
+            try {
+                Fsync.write(trial, new byte[BYTES]);
+            } finally {
+                Files.deleteIfExists(trial);
             }
-            channel.force(true);
         }
     }
 

@@ -1,16 +1,13 @@
 package io.slotkeeper.coordinator.consensus;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -27,7 +24,7 @@ import java.util.stream.Collectors;
  */
 record GroupManifest(String group, String id, String name, String peers, List<Voter> voters, State state) {
     static final String FILE = "manifest";
-    static final String TEMPORARY = FILE + ".tmp";
+    static final String TEMPORARY = FILE + Fsync.TEMPORARY_SUFFIX;
     private static final String FORMAT = "1";
 
     /** The membership state that a manifest records. */
@@ -48,28 +45,16 @@ record GroupManifest(String group, String id, String name, String peers, List<Vo
         }
 
         private static State of(Properties read) {
-            return Arrays.stream(values())
-                    .filter(state -> !state.lines.isEmpty())
-                    .filter(state -> state.lines.lines().allMatch(line -> {
-                        String key = line.substring(0, line.indexOf('='));
-                        return Boolean.parseBoolean(read.getProperty(key));
-                    }))
-                    // If several states match, the last one is the most specific.
-                    .reduce(SETTLED, (less, more) -> more);
+            Predicate<String> isSet = key -> Boolean.parseBoolean(read.getProperty(key));
+            if (isSet.test("dismissed")) {
+                return DISMISSED;
+            }
+            return !isSet.test("replacing") ? SETTLED : isSet.test("clearing") ? CLEARING : REPLACING;
         }
     }
 
-    /** Creates the manifest of a founding member. */
-    static GroupManifest of(ConsensusOptions options, String group) {
-        return of(options, group, options.id(), State.SETTLED);
-    }
-
-    /** Creates the manifest of a coordinator that will join the group under the given name. */
-    static GroupManifest joining(ConsensusOptions options, String group, String name) {
-        return of(options, group, name, State.REPLACING);
-    }
-
-    private static GroupManifest of(ConsensusOptions options, String group, String name, State state) {
+    /** Creates the manifest of a coordinator that the group knows, or will know, under the given name. */
+    static GroupManifest of(ConsensusOptions options, String group, String name, State state) {
         String peers = String.join(",", options.peers().keySet());
         return new GroupManifest(group, options.id(), name, peers, List.of(), state);
     }
@@ -91,8 +76,13 @@ record GroupManifest(String group, String id, String name, String peers, List<Vo
     static GroupManifest read(Path root) throws IOException {
         Path file = root.resolve(FILE);
         Properties lines = new Properties();
+        List<Voter> voters;
         try (var in = Files.newBufferedReader(file)) {
             lines.load(in);
+            voters = Arrays.stream(lines.getProperty("voters", "").split(","))
+                    .filter(each -> !each.isEmpty())
+                    .map(Voter::ofText)
+                    .toList();
         } catch (IllegalArgumentException e) {
             throw DataDirectoryException.damaged(file, "cannot be read", e);
         }
@@ -103,37 +93,15 @@ record GroupManifest(String group, String id, String name, String peers, List<Vo
                     file, "is not a manifest of format " + FORMAT + ": it contains " + lines.toString());
         }
         return new GroupManifest(
-                group,
-                id,
-                lines.getProperty("name", id),
-                lines.getProperty("peers", id),
-                voters(file, lines.getProperty("voters", "")),
-                State.of(lines));
-    }
-
-    private static List<Voter> voters(Path file, String text) {
-        try {
-            return Arrays.stream(text.split(","))
-                    .filter(each -> !each.isEmpty())
-                    .map(Voter::ofText)
-                    .toList();
-        } catch (IllegalArgumentException e) {
-            throw DataDirectoryException.damaged(file, "cannot be read", e);
-        }
+                group, id, lines.getProperty("name", id), lines.getProperty("peers", id), voters, State.of(lines));
     }
 
     /** Writes the manifest. The file is on disk when this method returns. */
     void write(Path root) throws IOException {
-        Path temporary = root.resolve(TEMPORARY);
         String text = "format=" + FORMAT + "\ngroup=" + group + "\nid=" + id + "\npeers=" + peers + "\nname=" + name
                 + "\nvoters=" + voters.stream().map(Voter::toText).collect(Collectors.joining(",")) + "\n"
                 + state.lines;
-        try (FileChannel channel = FileChannel.open(
-                temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
-            channel.force(true);
-        }
-        Files.move(temporary, root.resolve(FILE), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Fsync.replace(root.resolve(FILE), text.getBytes(StandardCharsets.UTF_8));
         Fsync.directory(root);
     }
 

@@ -1,11 +1,19 @@
 package io.slotkeeper.coordinator.consensus;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
@@ -13,14 +21,25 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Reads and changes the voters of the Raft group. Each change adds or removes one coordinator through a committed
- * configuration entry.
+ * Reads and changes the members of the Raft group and their roles, through the server of this process. Each change of the voters adds or
+ * removes one coordinator through a committed configuration entry. Thread-safe.
  */
 final class GroupMembers {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupMembers.class);
+    private static final long TRANSFER_ATTEMPT_MILLIS = 500;
+    private static final long TRANSFER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** A follower that has not responded for this long is not chosen as the successor. */
+    private static final long MAX_SILENCE_MILLIS = 1_000;
+
+    private final RaftServer server;
     private final RaftGroupId group;
     private final Voter self;
     private final ClientId client = ClientId.randomId();
@@ -32,7 +51,8 @@ final class GroupMembers {
      *
      * @param self this coordinator with its current address
      */
-    GroupMembers(RaftGroupId group, Voter self) {
+    GroupMembers(RaftServer server, RaftGroupId group, Voter self) {
+        this.server = server;
         this.group = group;
         this.self = self;
     }
@@ -41,7 +61,7 @@ final class GroupMembers {
      * Builds the initial Raft group. With an empty list, this coordinator neither votes nor starts elections until a
      * leader adds it.
      */
-    RaftGroup of(List<Voter> voters) {
+    static RaftGroup initial(RaftGroupId group, List<Voter> voters) {
         return RaftGroup.valueOf(group, voters.stream().map(GroupMembers::peer).toList());
     }
 
@@ -52,35 +72,58 @@ final class GroupMembers {
                 .build();
     }
 
-    /** Returns the voters according to this server's log. */
-    List<RaftPeer> current(RaftServer server) {
+    /** Returns the server's part in the group. Throws {@link IllegalStateException} once the server is closed. */
+    RaftServer.Division division() {
         try {
-            return List.copyOf(server.getDivision(group).getRaftConf().getCurrentPeers());
+            return server.getDivision(group);
         } catch (IOException e) {
             throw failed("cannot read the Raft configuration", e);
         }
+    }
+
+    RaftPeerId selfId() {
+        return server.getId();
+    }
+
+    /** Returns the header of a request within this group. */
+    RaftRpcRequestProto header(RaftPeerId from, RaftPeerId to) {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(from.toByteString())
+                .setReplyId(to.toByteString())
+                .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString()))
+                .build();
+    }
+
+    /** Returns the coordinator ID in the name of a peer. */
+    static String idOf(RaftPeerId name) {
+        return Voter.idOf(name.toString());
+    }
+
+    /** Returns the voters according to this server's log. */
+    List<RaftPeer> current() {
+        return List.copyOf(division().getRaftConf().getCurrentPeers());
     }
 
     /**
      * Like {@link #current}, but uses this coordinator's actual address. A single coordinator may have been restarted
      * at a new address.
      */
-    List<Voter> voters(RaftServer server) {
-        return current(server).stream()
+    List<Voter> voters() {
+        return current().stream()
                 .map(peer -> new Voter(peer.getId().toString(), peer.getAddress()))
                 .map(voter -> voter.name().equals(self.name()) ? self : voter)
                 .toList();
     }
 
     /** Removes a coordinator from the voters. Blocks until the change is committed. */
-    void removeVoter(RaftServer server, String id) {
+    void removeVoter(String id) {
         exclusively(() -> {
             if (id.equals(self.id())) {
                 // Ratis would commit the leader's own removal and then close this log permanently.
-                leaveToNextLeader(server, id + " is the leader, so the next leader has to remove it");
+                leaveToNextLeader(id + " is the leader, so the next leader has to remove it");
             }
-            requireNoStaleFollower(server, id);
-            change(server, without(server, id).toList());
+            requireNoStaleFollower(id);
+            change(without(id).toList());
         });
     }
 
@@ -91,17 +134,15 @@ final class GroupMembers {
      * candidate in the middle of a change asks only the new voters, so the old and new configurations must differ by at
      * most one voter.
      */
-    void addVoter(RaftServer server, Voter voter) {
-        if (voters(server).stream()
+    void addVoter(Voter voter) {
+        if (voters().stream()
                 .anyMatch(former ->
                         former.id().equals(voter.id()) && !former.name().equals(voter.name()))) {
-            removeVoter(server, voter.id());
+            removeVoter(voter.id());
         }
         exclusively(() -> {
-            requireNoStaleFollower(server, voter.id());
-            change(
-                    server,
-                    Stream.concat(without(server, voter.id()), Stream.of(voter)).toList());
+            requireNoStaleFollower(voter.id());
+            change(Stream.concat(without(voter.id()), Stream.of(voter)).toList());
         });
     }
 
@@ -120,9 +161,9 @@ final class GroupMembers {
         }
     }
 
-    private void leaveToNextLeader(RaftServer server, String reason) {
-        if (LeadershipTransfer.run(server, group).isEmpty()) {
-            LeadershipTransfer.stepDown(server, group);
+    private void leaveToNextLeader(String reason) {
+        if (transferLeadership(_ -> true).isEmpty()) {
+            stepDown();
         }
         throw new IllegalStateException(reason);
     }
@@ -134,29 +175,23 @@ final class GroupMembers {
      * removed. Adding that peer again fails, and so does every later change on that leader. The next leader does not
      * have this problem.
      */
-    private void requireNoStaleFollower(RaftServer server, String id) {
-        try {
-            RaftConfiguration known = server.getDivision(group).getRaftConf();
-            boolean stale = LeadershipTransfer.followers(server, group).stream()
-                    .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
-                    .anyMatch(name -> Voter.idOf(name.toString()).equals(id) && known.getPeer(name) == null);
-            if (stale) {
-                leaveToNextLeader(
-                        server,
-                        "an election interrupted the last change of the group, so the next leader has to complete it");
-            }
-        } catch (IOException e) {
-            throw failed("cannot read the Raft configuration", e);
+    private void requireNoStaleFollower(String id) {
+        RaftConfiguration known = division().getRaftConf();
+        if (followers()
+                .map(GroupMembers::nameOf)
+                .anyMatch(name -> idOf(name).equals(id) && known.getPeer(name) == null)) {
+            leaveToNextLeader(
+                    "an election interrupted the last change of the group, so the next leader has to complete it");
         }
     }
 
-    private Stream<Voter> without(RaftServer server, String id) {
-        return voters(server).stream().filter(voter -> !voter.id().equals(id));
+    private Stream<Voter> without(String id) {
+        return voters().stream().filter(voter -> !voter.id().equals(id));
     }
 
     /** Commits a new set of voters, unless it equals the current set. */
-    private void change(RaftServer server, List<Voter> newVoters) {
-        if (Set.copyOf(newVoters).equals(Set.copyOf(voters(server)))) {
+    private void change(List<Voter> newVoters) {
+        if (Set.copyOf(newVoters).equals(Set.copyOf(voters()))) {
             return;
         }
         try {
@@ -166,7 +201,7 @@ final class GroupMembers {
                     group,
                     calls.incrementAndGet(),
                     SetConfigurationRequest.Arguments.newBuilder()
-                            .setServersInCurrentConf(current(server))
+                            .setServersInCurrentConf(current())
                             .setServersInNewConf(
                                     newVoters.stream().map(GroupMembers::peer).toList())
                             .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
@@ -181,5 +216,99 @@ final class GroupMembers {
 
     private static IllegalStateException failed(String action, Exception cause) {
         return new IllegalStateException(action + ": " + cause.getMessage(), cause);
+    }
+
+    // --- leadership ----------------------------------------------------------------------------------------------
+
+    /** Returns whether this leader and the followers that responded recently form a quorum. */
+    boolean hasQuorum() {
+        List<ServerRpcProto> followers = followers().toList();
+        long responding =
+                1 + followers.stream().filter(GroupMembers::isResponding).count();
+        return 2 * responding > 1 + followers.size();
+    }
+
+    /** Returns the eligible follower that responded most recently. Returns empty if none responds, or if this server is not the leader. */
+    Optional<RaftPeerId> respondingFollower(Predicate<String> eligible) {
+        return followers()
+                .filter(follower -> isResponding(follower) && eligible.test(idOf(nameOf(follower))))
+                .min(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
+                .map(GroupMembers::nameOf);
+    }
+
+    private Stream<ServerRpcProto> followers() {
+        return division().getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream();
+    }
+
+    private static RaftPeerId nameOf(ServerRpcProto follower) {
+        return RaftPeerId.valueOf(follower.getId().getId());
+    }
+
+    private static boolean isResponding(ServerRpcProto follower) {
+        return follower.getLastRpcElapsedTimeMs() < MAX_SILENCE_MILLIS;
+    }
+
+    /** Steps down without a successor. Ratis itself checks for a quorum only when it is idle. */
+    void stepDown() {
+        try {
+            // Ratis reports the completion through notifyNotLeader.
+            var _ = server.transferLeadershipAsync(transferRequest(null));
+        } catch (IOException e) {
+            LOG.warn("{} could not step down as leader.", server.getId(), e);
+        }
+    }
+
+    /**
+     * Transfers the leadership to a responding follower, so that a planned stop does not cost an election timeout. The successor must have the
+     * whole log. An attempt therefore fails if a record is committed in the meantime, and is then retried. Blocks.
+     *
+     * @return the new leader; empty if this server is not the leader, no follower is eligible, or the transfer times out
+     */
+    Optional<String> transferLeadership(Predicate<String> eligible) {
+        long deadline = System.nanoTime() + TRANSFER_TIMEOUT_NANOS;
+        try {
+            if (respondingFollower(eligible).isEmpty()) {
+                return Optional.empty();
+            }
+            Optional<String> next = Optional.empty();
+            while (next.isEmpty() && System.nanoTime() - deadline < 0) {
+                Optional<RaftPeerId> target = respondingFollower(eligible);
+                next = (target.isPresent() && attempt(target.get()) ? target : otherLeader()).map(GroupMembers::idOf);
+                if (next.isEmpty()) {
+                    // Poll, because there is no notification when the successor has caught up or has been elected.
+                    LockSupport.parkNanos(PAUSE_NANOS);
+                }
+            }
+            next.ifPresent(id -> LOG.info("{} transferred the leadership to {}.", server.getId(), id));
+            return next;
+        } catch (IOException | IllegalStateException e) {
+            LOG.warn(
+                    "{} could not transfer the leadership; the other coordinators will elect a leader.",
+                    server.getId(),
+                    e);
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns the current leader if it is another server. On a busy machine, an election can finish after the attempt
+     * that triggered it, and a server other than the chosen one may win.
+     */
+    private Optional<RaftPeerId> otherLeader() {
+        return Optional.ofNullable(division().getInfo().getLeaderId()).filter(leader -> !leader.equals(server.getId()));
+    }
+
+    private boolean attempt(RaftPeerId target) throws IOException {
+        RaftClientReply reply = server.transferLeadership(transferRequest(target));
+        if (!reply.isSuccess()) {
+            LOG.debug("The leadership transfer to {} failed", target, reply.getException());
+        }
+        return reply.isSuccess();
+    }
+
+    /** Builds a transfer request. A null target means stepping down without a successor. */
+    private TransferLeadershipRequest transferRequest(RaftPeerId target) {
+        return new TransferLeadershipRequest(
+                client, server.getId(), group, calls.incrementAndGet(), target, TRANSFER_ATTEMPT_MILLIS);
     }
 }

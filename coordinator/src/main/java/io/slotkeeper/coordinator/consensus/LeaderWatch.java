@@ -13,13 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.ratis.grpc.GrpcUtil;
-import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -51,11 +47,9 @@ final class LeaderWatch implements AutoCloseable {
     /** The poll interval while this coordinator is the only voter. */
     private static final long SINGLE_VOTER_POLL_MILLIS = 2000;
 
-    private final RaftServer server;
+    private final GroupMembers members;
     private final PeerRequests requests;
-    private final RaftGroupId group;
     private final String self;
-    private final Supplier<List<RaftPeer>> voters;
     private final Supplier<Optional<String>> leader;
     private final LeaderContact contact;
     private final Optional<SslContext> tls;
@@ -113,26 +107,21 @@ final class LeaderWatch implements AutoCloseable {
      * @param identity the certificates with which coordinators authenticate each other
      */
     LeaderWatch(
-            RaftServer server,
+            GroupMembers members,
             PeerRequests requests,
-            RaftGroupId group,
-            Supplier<List<RaftPeer>> voters,
             Supplier<Optional<String>> leader,
             LeaderContact contact,
             Optional<ClusterIdentity> identity) {
         this.tls = identity.map(own -> GrpcUtil.buildSslContextForClient(RatisProperties.tls(own)));
-        this.server = server;
+        this.members = members;
         this.requests = requests;
-        this.self = Voter.idOf(server.getId().toString());
-        this.group = group;
-        this.voters = voters;
+        this.self = GroupMembers.idOf(members.selfId());
         this.leader = leader;
         this.contact = contact;
-        ThreadFactory named = task -> {
-            Thread daemon = new Thread(task, "leader-watch-" + server.getId());
-            daemon.setDaemon(true);
-            return daemon;
-        };
+        ThreadFactory named = Thread.ofPlatform()
+                .daemon()
+                .name("leader-watch-" + members.selfId())
+                .factory();
         // Discard late tasks: a connection still reports its closing after the watch has been closed.
         this.thread = new ScheduledThreadPoolExecutor(1, named, new ThreadPoolExecutor.DiscardPolicy());
     }
@@ -163,7 +152,7 @@ final class LeaderWatch implements AutoCloseable {
     private void poll() {
         try {
             // Ratis notifies the state machine of a new leader, but never of a missing leader, so poll for that.
-            contact.update(server.getDivision(group).getInfo().getLeaderId() != null, System.nanoTime());
+            contact.update(members.division().getInfo().getLeaderId() != null, System.nanoTime());
             Optional<String> known = leader.get();
             boolean leads = known.equals(Optional.of(self));
             connectTo(leads ? Optional.empty() : known);
@@ -172,7 +161,7 @@ final class LeaderWatch implements AutoCloseable {
                 RaftPeer failedLeader = link.get().peer;
                 disconnect();
                 if (isNextAfter(failedLeader)) {
-                    LOG.info("Leader {} is down; {} is starting an election.", failedLeader.getId(), server.getId());
+                    LOG.info("Leader {} is down; {} is starting an election.", failedLeader.getId(), members.selfId());
                     startElection(failedLeader.getId());
                 }
             }
@@ -183,7 +172,7 @@ final class LeaderWatch implements AutoCloseable {
 
     private long nextPollMillis(boolean leads) {
         if (leads) {
-            return voters.get().size() == 1 ? SINGLE_VOTER_POLL_MILLIS : IDLE_POLL_MILLIS;
+            return members.current().size() == 1 ? SINGLE_VOTER_POLL_MILLIS : IDLE_POLL_MILLIS;
         }
         return link.filter(each -> each.wasOpen).isPresent() ? IDLE_POLL_MILLIS : POLL_MILLIS;
     }
@@ -193,7 +182,7 @@ final class LeaderWatch implements AutoCloseable {
             return;
         }
         disconnect();
-        link = voters.get().stream()
+        link = members.current().stream()
                 .filter(voter -> leaderId.equals(Optional.of(id(voter))))
                 .findFirst()
                 .map(peer -> new Link(peer, tls));
@@ -218,11 +207,11 @@ final class LeaderWatch implements AutoCloseable {
     }
 
     private Stream<String> ids() {
-        return voters.get().stream().map(LeaderWatch::id).sorted();
+        return members.current().stream().map(LeaderWatch::id).sorted();
     }
 
     private static String id(RaftPeer voter) {
-        return Voter.idOf(voter.getId().toString());
+        return GroupMembers.idOf(voter.getId());
     }
 
     /**
@@ -230,12 +219,9 @@ final class LeaderWatch implements AutoCloseable {
      * the request if the current term is higher than that of the last entry.
      */
     private void startElection(RaftPeerId failedLeader) throws IOException {
-        TermIndex last = server.getDivision(group).getRaftLog().getLastEntryTermIndex();
+        TermIndex last = members.division().getRaftLog().getLastEntryTermIndex();
         requests.startElection(StartLeaderElectionRequestProto.newBuilder()
-                .setServerRequest(RaftRpcRequestProto.newBuilder()
-                        .setRequestorId(failedLeader.toByteString())
-                        .setReplyId(server.getId().toByteString())
-                        .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString())))
+                .setServerRequest(members.header(failedLeader, members.selfId()))
                 .setLeaderLastEntry(last.toProto())
                 .build());
     }

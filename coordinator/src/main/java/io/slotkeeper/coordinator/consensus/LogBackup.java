@@ -1,7 +1,6 @@
 package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.core.raftlog.ClusterState;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -43,10 +42,6 @@ public final class LogBackup {
         // Include the peers, so that different groups restored from the same backup get different names.
         String content = UUID.nameUUIDFromBytes(of(observing)) + "/" + options.peers();
         String group = "slotkeeper-" + UUID.nameUUIDFromBytes(content.getBytes(StandardCharsets.UTF_8));
-        try (DataDirectory directory = DataDirectory.openUnused(options)) {
-            directory.initializeFrom(options, group, observing);
-        } catch (IOException e) {
-            throw DataDirectory.inaccessible(options.dataDir(), e);
-        }
+        DataDirectory.create(options, group, observing);
     }
 }

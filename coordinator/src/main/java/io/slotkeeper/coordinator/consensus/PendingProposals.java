@@ -1,16 +1,31 @@
 package io.slotkeeper.coordinator.consensus;
 
+import io.slotkeeper.coordinator.consensus.ConsensusLog.NotLeaderException;
+import io.slotkeeper.coordinator.consensus.ConsensusLog.UncertainProposalException;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
+import io.slotkeeper.core.raftlog.RecordCodec;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/** Tracks the proposals of this process that are waiting for their outcome. Thread-safe. */
+/**
+ * Submits records directly to the Raft server of this process, without a Ratis client, and tracks them until their outcome is known.
+ * Thread-safe.
+ */
 final class PendingProposals {
     private final ClientId client = ClientId.randomId();
     private final AtomicLong nextCall = new AtomicLong();
@@ -18,38 +33,46 @@ final class PendingProposals {
     private final long timeoutMillis;
 
     /** A proposal that is waiting for its outcome. */
-    static final class Proposal {
-        private final long call;
-        private final CompletableFuture<ApplyOutcome> outcome = new CompletableFuture<>();
-        private volatile boolean inLog;
-
-        Proposal(long call) {
-            this.call = call;
-        }
-
-        long call() {
-            return call;
-        }
-
-        CompletableFuture<ApplyOutcome> outcome() {
-            return outcome;
-        }
+    private static final class Proposal {
+        final CompletableFuture<ApplyOutcome> outcome = new CompletableFuture<>();
+        volatile boolean inLog;
     }
 
     PendingProposals(long timeoutMillis) {
         this.timeoutMillis = timeoutMillis;
     }
 
-    ClientId client() {
-        return client;
-    }
-
-    Proposal begin() {
-        Proposal proposal = new Proposal(nextCall.incrementAndGet());
-        waiting.put(proposal.call, proposal);
+    /** Implements {@link ConsensusLog#propose}. */
+    CompletionStage<ApplyOutcome> propose(
+            RaftServer server, RaftGroupId group, SlotMapRecord record, Supplier<Optional<String>> leader) {
+        long call = nextCall.incrementAndGet();
+        Proposal proposal = new Proposal();
+        waiting.put(call, proposal);
         CompletableFuture.delayedExecutor(timeoutMillis, TimeUnit.MILLISECONDS, Runnable::run)
-                .execute(() -> timeOut(proposal));
-        return proposal;
+                .execute(() -> timeOut(call));
+        RaftClientRequest request = RaftClientRequest.newBuilder()
+                .setClientId(client)
+                .setServerId(server.getId())
+                .setGroupId(group)
+                .setCallId(call)
+                .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(RecordCodec.encode(record))))
+                .setType(RaftClientRequest.writeRequestType())
+                .build();
+        try {
+            // The division accepts a request on the caller's thread. The server would pass it to another thread and
+            // wait for it.
+            RaftClientAsynchronousProtocol target =
+                    server.getDivision(group) instanceof RaftClientAsynchronousProtocol direct ? direct : server;
+            // A success is reported when the record is applied.
+            var _ = target.submitClientRequestAsync(request).whenComplete((reply, error) -> {
+                if (error != null || !reply.isSuccess()) {
+                    failed(call, error != null ? error : reply.getException(), leader.get());
+                }
+            });
+        } catch (IOException e) {
+            failed(call, e, leader.get());
+        }
+        return proposal.outcome.minimalCompletionStage();
     }
 
     void enteredLog(RaftClientRequest request) {
@@ -58,7 +81,7 @@ final class PendingProposals {
 
     void applied(RaftClientRequest request, ApplyOutcome outcome) {
         find(request).ifPresent(proposal -> {
-            waiting.remove(proposal.call);
+            waiting.remove(request.getCallId());
             proposal.outcome.complete(outcome);
         });
     }
@@ -67,18 +90,21 @@ final class PendingProposals {
      * Fails a proposal that Ratis has refused or abandoned. The record is definitely not committed only if it never
      * entered the log.
      */
-    void failed(Proposal proposal, Throwable cause, Optional<String> leader) {
-        waiting.remove(proposal.call);
-        proposal.outcome.completeExceptionally(proposal.inLog ? unknown(cause) : new NotLeaderException(leader));
+    private void failed(long call, Throwable cause, Optional<String> leader) {
+        Proposal proposal = waiting.remove(call);
+        if (proposal != null) {
+            proposal.outcome.completeExceptionally(
+                    proposal.inLog
+                            ? new UncertainProposalException(
+                                    "leadership was lost while the proposal was in the log; read the state before retrying",
+                                    cause)
+                            : new NotLeaderException(leader));
+        }
     }
 
-    /** Fails all pending proposals at shutdown. */
-    void close() {
-        waiting.values().forEach(proposal -> failed(proposal, null, Optional.empty()));
-    }
-
-    private void timeOut(Proposal proposal) {
-        if (waiting.remove(proposal.call) != null) {
+    private void timeOut(long call) {
+        Proposal proposal = waiting.remove(call);
+        if (proposal != null) {
             proposal.outcome.completeExceptionally(new UncertainProposalException(
                     "the proposal was not committed within " + timeoutMillis
                             + " ms, but may be committed later; read the state before retrying",
@@ -86,9 +112,9 @@ final class PendingProposals {
         }
     }
 
-    private static UncertainProposalException unknown(Throwable cause) {
-        return new UncertainProposalException(
-                "leadership was lost while the proposal was in the log; read the state before retrying", cause);
+    /** Fails all pending proposals at shutdown. */
+    void close() {
+        waiting.keySet().forEach(call -> failed(call, null, Optional.empty()));
     }
 
     private Optional<Proposal> find(RaftClientRequest request) {

@@ -1,6 +1,7 @@
 package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.coordinator.Blocking;
+import io.slotkeeper.coordinator.consensus.SlotMapStateMachine.LogClosedException;
 import io.slotkeeper.coordinator.consensus.workaround.PauseMonitor;
 import io.slotkeeper.coordinator.consensus.workaround.PeerRequests;
 import io.slotkeeper.core.codec.LaterReleaseException;
@@ -12,11 +13,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -32,7 +36,7 @@ public final class RatisConsensusLog implements ConsensusLog {
     private static final Logger LOG = LoggerFactory.getLogger(RatisConsensusLog.class);
 
     /** How long closing waits for unfinished calls from peers before it interrupts them. */
-    private static final long CLOSE_TIMEOUT_MILLIS = 3000;
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
     private final RaftServer server;
     private final RaftPeerId self;
@@ -40,12 +44,11 @@ public final class RatisConsensusLog implements ConsensusLog {
     private final SlotMapStateMachine machine;
     private final CompletableFuture<Throwable> failure;
     private final PendingProposals proposals;
-    private final Proposer proposer;
     private final DataDirectory directory;
     private final GroupMembers members;
     private final VoterConnections voters;
     private final LeaderWatch leaderWatch;
-    private final DiskWatch diskWatch;
+    private final Thread diskWatch;
     private final PauseMonitor pauseMonitor = new PauseMonitor();
     private final LeaderContact contact = new LeaderContact();
     /** The leader's commit index at the first contact; -1 until then. */
@@ -59,17 +62,16 @@ public final class RatisConsensusLog implements ConsensusLog {
         this.directory = directory;
         this.self = RaftPeerId.valueOf(directory.self().name());
         this.group = RaftGroupId.valueOf(options.groupId(directory.group()));
-        this.members = new GroupMembers(group, directory.self());
         this.proposals = new PendingProposals(tuning.proposeTimeoutMillis());
         this.machine = new SlotMapStateMachine(directory.watermark(), listener, proposals, this::votersChanged);
         this.failure = machine.failure()
                 .whenComplete((cause, none) -> directory.diskReserve().release());
-        List<Voter> known = directory.initialVoters(options.peers());
+        List<Voter> known = directory.initialVoters();
         pauseMonitor.setVoterCount(known.size());
         PeerRequests requests = new PeerRequests();
         this.server = RaftServer.newBuilder()
                 .setServerId(self)
-                .setGroup(members.of(known))
+                .setGroup(GroupMembers.initial(group, known))
                 .setStateMachine(machine)
                 .setOption(directory.isNew() ? StartupOption.FORMAT : StartupOption.RECOVER)
                 .setProperties(RatisProperties.of(options, directory.storage(), known.size() == 1, tuning))
@@ -77,27 +79,20 @@ public final class RatisConsensusLog implements ConsensusLog {
                 .build();
         requests.deliverTo(server.getDivision(group));
         machine.readTermFrom(this::leaderTerm);
-        this.proposer = new Proposer(server, group, proposals, this::leader);
-        this.voters = new VoterConnections(
-                server, group, () -> members.current(server), () -> !isLeader() && leader().isPresent());
-        this.leaderWatch = new LeaderWatch(
-                server, requests, group, () -> members.current(server), this::leader, contact, options.identity());
-        this.diskWatch = new DiskWatch(directory.diskReserve(), directory.voteFile(), machine.failure()::complete);
+        this.members = new GroupMembers(server, group, directory.self());
+        this.voters = new VoterConnections(members, server.getServerRpc(), () -> !isLeader() && leader().isPresent());
+        this.leaderWatch = new LeaderWatch(members, requests, this::leader, contact, options.identity());
+        this.diskWatch = Thread.ofPlatform()
+                .daemon()
+                .name("disk-watch")
+                .unstarted(() -> directory.diskReserve().watch(directory.voteFile(), machine.failure()::complete));
     }
 
     /** Returns the term in which this server is the leader, or empty if it is not the leader. */
     private Optional<Long> leaderTerm() {
-        DivisionInfo info = division().getInfo();
+        DivisionInfo info = members.division().getInfo();
         long term = info.getCurrentTerm();
         return info.isLeader() && info.getCurrentTerm() == term ? Optional.of(term) : Optional.empty();
-    }
-
-    private RaftServer.Division division() {
-        try {
-            return server.getDivision(group);
-        } catch (IOException e) {
-            throw new UncheckedIOException("the Raft server of " + self + " cannot find its group " + group, e);
-        }
     }
 
     /**
@@ -160,7 +155,7 @@ public final class RatisConsensusLog implements ConsensusLog {
 
     @Override
     public CompletionStage<ApplyOutcome> propose(SlotMapRecord record) {
-        return proposer.propose(record);
+        return proposals.propose(server, group, record, this::leader);
     }
 
     @Override
@@ -175,7 +170,7 @@ public final class RatisConsensusLog implements ConsensusLog {
 
     @Override
     public long term() {
-        return division().getInfo().getCurrentTerm();
+        return members.division().getInfo().getCurrentTerm();
     }
 
     @Override
@@ -185,7 +180,7 @@ public final class RatisConsensusLog implements ConsensusLog {
 
     @Override
     public boolean hasCaughtUp() {
-        RaftServer.Division division = division();
+        RaftServer.Division division = members.division();
         if (catchUpIndex < 0) {
             String leaderId = leader().orElse("");
             division.getCommitInfos().stream()
@@ -200,22 +195,22 @@ public final class RatisConsensusLog implements ConsensusLog {
 
     @Override
     public long lastIndex() {
-        return division().getRaftLog().getNextIndex() - 1;
+        return members.division().getRaftLog().getNextIndex() - 1;
     }
 
     @Override
     public long appliedIndex() {
-        return division().getInfo().getLastAppliedIndex();
+        return members.division().getInfo().getLastAppliedIndex();
     }
 
     @Override
     public void removeVoter(String id) {
-        members.removeVoter(server, id);
+        members.removeVoter(id);
     }
 
     @Override
     public void addVoter(Voter voter) {
-        members.addVoter(server, voter);
+        members.addVoter(voter);
     }
 
     @Override
@@ -256,22 +251,22 @@ public final class RatisConsensusLog implements ConsensusLog {
 
     @Override
     public List<Voter> voters() {
-        return members.voters(server);
+        return members.voters();
     }
 
     @Override
     public boolean isFollowerResponding(String id) {
-        return LeadershipTransfer.isFollowerResponding(server, group, id);
+        return members.respondingFollower(id::equals).isPresent();
     }
 
     @Override
     public Optional<String> transferLeadership() {
-        return LeadershipTransfer.run(server, group);
+        return members.transferLeadership(_ -> true);
     }
 
     @Override
     public Optional<String> transferLeadershipTo(String id) {
-        return LeadershipTransfer.run(server, group, id::equals);
+        return members.transferLeadership(id::equals);
     }
 
     @Override
@@ -301,12 +296,12 @@ public final class RatisConsensusLog implements ConsensusLog {
 
     @Override
     public boolean isIsolated() {
-        return machine.leading() && !LeadershipTransfer.hasQuorum(server, group);
+        return machine.leading() && !members.hasQuorum();
     }
 
     @Override
     public void stepDown() {
-        LeadershipTransfer.stepDown(server, group);
+        members.stepDown();
     }
 
     @Override
@@ -321,7 +316,7 @@ public final class RatisConsensusLog implements ConsensusLog {
         machine.closing();
         voters.close();
         leaderWatch.close();
-        diskWatch.close();
+        diskWatch.interrupt();
         pauseMonitor.close();
         try {
             closeServer();
@@ -338,29 +333,20 @@ public final class RatisConsensusLog implements ConsensusLog {
      * started a call at the moment of the shutdown, so the closing thread is interrupted after a timeout.
      */
     private void closeServer() {
-        CompletableFuture<Void> closed = new CompletableFuture<>();
-        Thread closing = new Thread(
-                () -> {
-                    try {
-                        server.close();
-                        closed.complete(null);
-                    } catch (IOException | RuntimeException | Error e) {
-                        closed.completeExceptionally(e);
-                    }
-                },
-                "close-" + self);
-        closing.start();
+        FutureTask<Void> closed = new FutureTask<>(() -> {
+            server.close();
+            return null;
+        });
+        Thread closing = Thread.ofPlatform().name("close-" + self).start(closed);
         try {
-            closing.join(CLOSE_TIMEOUT_MILLIS);
-            while (closing.isAlive()) {
+            while (!closing.join(CLOSE_TIMEOUT)) {
                 closing.interrupt();
-                closing.join(CLOSE_TIMEOUT_MILLIS);
             }
-            closed.join();
+            closed.get();
         } catch (InterruptedException e) {
             closing.interrupt();
             Thread.currentThread().interrupt();
-        } catch (CompletionException e) {
+        } catch (ExecutionException e) {
             throw new IllegalStateException("cannot close the consensus log of " + self, e.getCause());
         }
     }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
@@ -45,11 +46,8 @@ final class SegmentScan {
      * created.
      */
     boolean isUnwritten() {
-        int same = 0;
-        while (same < Math.min(bytes.length, HEADER_LENGTH) && bytes[same] == HEADER[same]) {
-            same++;
-        }
-        return same < HEADER_LENGTH && zerosFrom(same);
+        int same = Arrays.mismatch(bytes, HEADER);
+        return same >= 0 && same < HEADER_LENGTH && zerosFrom(same);
     }
 
     private void run() {
@@ -64,23 +62,32 @@ final class SegmentScan {
     }
 
     private void readEntry() {
-        ByteBuffer in = ByteBuffer.wrap(bytes, position, bytes.length - position);
-        long length = readVarint(in);
-        if (length <= 0 || length > in.remaining() - Integer.BYTES) {
+        Optional<ByteBuffer> data = dataAt(position);
+        if (data.isEmpty()) {
             problem = "has an entry of impossible length at byte " + position;
-            return;
-        }
-        int end = in.position() + (int) length;
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, position, end - position);
-        if (ByteBuffer.wrap(bytes, end, Integer.BYTES).getInt() != (int) crc.getValue()) {
+        } else if (!matchesChecksum(position, data.get().limit())) {
             problem = "has an entry that does not match its checksum at byte " + position;
-            return;
+        } else {
+            accept(data.get(), data.get().limit() + Integer.BYTES);
         }
-        accept(Arrays.copyOfRange(bytes, in.position(), end), end + Integer.BYTES);
     }
 
-    private void accept(byte[] encoded, int next) {
+    /** Returns the data of the entry that starts at an offset, unless its length is impossible. */
+    private Optional<ByteBuffer> dataAt(int start) {
+        ByteBuffer in = ByteBuffer.wrap(bytes).position(start);
+        long length = readVarint(in);
+        return length <= 0 || length > in.remaining() - Integer.BYTES
+                ? Optional.empty()
+                : Optional.of(in.limit(in.position() + (int) length));
+    }
+
+    private boolean matchesChecksum(int start, int end) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, start, end - start);
+        return ByteBuffer.wrap(bytes).getInt(end) == (int) crc.getValue();
+    }
+
+    private void accept(ByteBuffer encoded, int next) {
         try {
             LogEntryProto entry = LogEntryProto.parseFrom(encoded);
             if (entry.getIndex() != lastIndex + 1 || entry.getTerm() < lastTerm) {
@@ -166,14 +173,8 @@ final class SegmentScan {
     }
 
     private boolean entryAt(int start) {
-        ByteBuffer in = ByteBuffer.wrap(bytes, start, bytes.length - start);
-        long length = readVarint(in);
-        if (length <= 0 || length > in.remaining() - Integer.BYTES) {
-            return false;
-        }
-        int end = in.position() + (int) length;
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, start, end - start);
-        return ByteBuffer.wrap(bytes, end, Integer.BYTES).getInt() == (int) crc.getValue();
+        return dataAt(start)
+                .filter(data -> matchesChecksum(start, data.limit()))
+                .isPresent();
     }
 }

@@ -244,11 +244,14 @@ final class SlotMapStateMachine extends BaseStateMachine {
         failure.complete(cause);
     }
 
-    /** Records an unexpected shutdown. Ratis also calls this method during an orderly close. */
+    /** Records an unexpected shutdown, for which Ratis gives no reason. Ratis also calls this method during an orderly close. */
     @Override
     public void notifyServerShutdown(RoleInfoProto role, boolean allServer) {
         if (!closing) {
-            failure.complete(new LogClosedException());
+            failure.complete(new LogClosedException(
+                    "its Raft log was closed, so it can neither vote nor commit. Either the group has removed it, or its disk"
+                            + " has failed; see the preceding log lines. Run `slotkeeper coordinator list`, and start the coordinator"
+                            + " again if it is still a member or was being added"));
         }
     }
 
@@ -300,7 +303,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
             requireElected();
         }
         synchronized (listenerLock) {
-            leader = Optional.ofNullable(newLeader).map(name -> Voter.idOf(name.toString()));
+            leader = Optional.ofNullable(newLeader).map(GroupMembers::idOf);
             if (leading && !member.getPeerId().equals(newLeader)) {
                 leading = false;
                 listener.leadershipLost(leader);
@@ -323,6 +326,13 @@ final class SlotMapStateMachine extends BaseStateMachine {
         } catch (IOException e) {
             failure.complete(e);
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Signals that this coordinator's Raft server has shut down on its own. The message is meant for the operator. */
+    static final class LogClosedException extends IOException {
+        LogClosedException(String reason) {
+            super(reason);
         }
     }
 }

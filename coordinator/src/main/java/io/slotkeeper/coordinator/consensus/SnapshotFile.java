@@ -6,11 +6,8 @@ import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.StateCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
@@ -27,16 +24,7 @@ final class SnapshotFile {
 
     /** Writes a snapshot atomically: the file is either complete and flushed, or absent. */
     static void write(Path file, ClusterState state) throws IOException {
-        ByteBuffer content = ByteBuffer.wrap(encode(state));
-        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        try (FileChannel channel = FileChannel.open(
-                temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            while (content.hasRemaining()) {
-                channel.write(content);
-            }
-            channel.force(true);
-        }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Fsync.replace(file, encode(state));
     }
 
     static byte[] encode(ClusterState state) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.consensus;
 
+import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -34,6 +35,30 @@ public record Voter(String name, String address) {
     static String idOf(String name) {
         var added = ADDED.matcher(name);
         return added.matches() ? added.group(1) : name;
+    }
+
+    /** Returns the host of {@code host:port}, as it is written in a URL. */
+    public static String hostOf(String address) {
+        return address.substring(0, address.lastIndexOf(':'));
+    }
+
+    static int portOf(String address) {
+        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    }
+
+    /** Checks whether two addresses refer to the same endpoint. Performs DNS lookups. A host that cannot be resolved counts as equal to any host. */
+    public static boolean isSameAddress(String one, String other) {
+        if (one.equals(other)) {
+            return true;
+        }
+        InetSocketAddress first = resolve(one);
+        InetSocketAddress second = resolve(other);
+        return first.getPort() == second.getPort()
+                && (first.isUnresolved() || second.isUnresolved() || first.equals(second));
+    }
+
+    private static InetSocketAddress resolve(String address) {
+        return new InetSocketAddress(hostOf(address).replaceAll("[\\[\\]]", ""), portOf(address));
     }
 
     /** Formats the voter as {@code name=address}. */

@@ -4,21 +4,16 @@ import io.slotkeeper.coordinator.Blocking;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,9 +36,8 @@ final class VoterConnections implements AutoCloseable {
      */
     private static final int MAX_TIMEOUTS = 3;
 
-    private final RaftServer server;
-    private final RaftGroupId group;
-    private final Supplier<List<RaftPeer>> voters;
+    private final GroupMembers members;
+    private final RaftServerRpc rpc;
     private final BooleanSupplier following;
     private final ScheduledExecutorService thread;
     /** The number of consecutive timeouts per peer. Accessed only by the keep-alive thread. */
@@ -54,16 +48,12 @@ final class VoterConnections implements AutoCloseable {
      *
      * @param following whether another coordinator is known to be the leader
      */
-    VoterConnections(RaftServer server, RaftGroupId group, Supplier<List<RaftPeer>> voters, BooleanSupplier following) {
-        this.server = server;
-        this.group = group;
-        this.voters = voters;
+    VoterConnections(GroupMembers members, RaftServerRpc rpc, BooleanSupplier following) {
+        this.rpc = rpc;
+        this.members = members;
         this.following = following;
-        this.thread = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread daemon = new Thread(task, "voters-" + server.getId());
-            daemon.setDaemon(true);
-            return daemon;
-        });
+        this.thread = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().daemon().name("voters-" + members.selfId()).factory());
     }
 
     void start() {
@@ -76,27 +66,26 @@ final class VoterConnections implements AutoCloseable {
      * connection can take a while.
      */
     void reconnect(String id) {
-        voters.get().stream()
+        members.current().stream()
                 .map(RaftPeer::getId)
-                .filter(name -> Voter.idOf(name.toString()).equals(id))
+                .filter(name -> GroupMembers.idOf(name).equals(id))
                 .findFirst()
                 .ifPresent(this::replaceConnection);
     }
 
     private void replaceConnection(RaftPeerId peer) {
-        Blocking.call("reconnect-" + peer, () -> {
-                    server.getServerRpc().handleException(peer, new ConnectException(peer + " was unreachable"), true);
-                    return peer;
-                })
-                .onFailure(e -> LOG.warn("{} could not reconnect to {}.", server.getId(), peer, e));
+        Blocking.run(
+                        "reconnect-" + peer,
+                        () -> rpc.handleException(peer, new ConnectException(peer + " was unreachable"), true))
+                .onFailure(e -> LOG.warn("{} could not reconnect to {}.", members.selfId(), peer, e));
     }
 
     private void pingAll() {
         try {
             if (following.getAsBoolean()) {
-                voters.get().stream()
+                members.current().stream()
                         .map(RaftPeer::getId)
-                        .filter(peer -> !peer.equals(server.getId()))
+                        .filter(peer -> !peer.equals(members.selfId()))
                         .forEach(this::ping);
             }
         } catch (RuntimeException e) {
@@ -106,13 +95,13 @@ final class VoterConnections implements AutoCloseable {
 
     private void ping(RaftPeerId peer) {
         try {
-            server.getServerRpc().requestVote(request(peer));
+            rpc.requestVote(request(peer));
             timeouts.remove(peer);
         } catch (IOException | RuntimeException e) {
             if (!isTimeout(e) || timeouts.merge(peer, 1, Integer::sum) >= MAX_TIMEOUTS) {
                 timeouts.remove(peer);
                 // Reset the connection, so that the next attempt reconnects without backoff.
-                server.getServerRpc().handleException(peer, e, following.getAsBoolean());
+                rpc.handleException(peer, e, following.getAsBoolean());
             }
         }
     }
@@ -123,10 +112,7 @@ final class VoterConnections implements AutoCloseable {
 
     private RequestVoteRequestProto request(RaftPeerId peer) {
         return RequestVoteRequestProto.newBuilder()
-                .setServerRequest(RaftRpcRequestProto.newBuilder()
-                        .setRequestorId(server.getId().toByteString())
-                        .setReplyId(peer.toByteString())
-                        .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString())))
+                .setServerRequest(members.header(members.selfId(), peer))
                 .setPreVote(true)
                 .setCandidateTerm(0)
                 .setCandidateLastEntry(TermIndexProto.newBuilder().setTerm(0).setIndex(0))

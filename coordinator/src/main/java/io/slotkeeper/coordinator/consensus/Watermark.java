@@ -31,12 +31,9 @@ final class Watermark implements AutoCloseable {
     }
 
     static void create(Path directory) throws IOException {
-        Files.write(
-                directory.resolve(FILE),
-                encode(NONE).array(),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.SYNC);
+        byte[] content =
+                ByteBuffer.allocate(LENGTH).putLong(NONE).putInt(checksum(NONE)).array();
+        Fsync.write(directory.resolve(FILE), content);
     }
 
     static Watermark open(Path directory) throws IOException {
@@ -44,20 +41,15 @@ final class Watermark implements AutoCloseable {
         if (!Files.exists(file)) {
             throw DataDirectoryException.damaged(file, "is missing");
         }
-        long value = decode(file, Files.readAllBytes(file));
-        return new Watermark(FileChannel.open(file, StandardOpenOption.WRITE), value);
-    }
-
-    private static long decode(Path file, byte[] bytes) {
-        if (bytes.length != LENGTH) {
-            throw DataDirectoryException.damaged(file, "has " + bytes.length + " bytes instead of " + LENGTH);
+        ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(file));
+        if (content.remaining() != LENGTH) {
+            throw DataDirectoryException.damaged(file, "has " + content.remaining() + " bytes instead of " + LENGTH);
         }
-        ByteBuffer content = ByteBuffer.wrap(bytes);
         long value = content.getLong();
         if (content.getInt() != checksum(value)) {
             throw DataDirectoryException.damaged(file, "does not match its checksum");
         }
-        return value;
+        return new Watermark(FileChannel.open(file, StandardOpenOption.WRITE), value);
     }
 
     long value() {
@@ -76,10 +68,6 @@ final class Watermark implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the watermark", e);
         }
-    }
-
-    private static ByteBuffer encode(long value) {
-        return ByteBuffer.allocate(LENGTH).putLong(value).putInt(checksum(value));
     }
 
     private static int checksum(long value) {

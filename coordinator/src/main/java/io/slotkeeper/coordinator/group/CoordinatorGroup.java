@@ -1,5 +1,7 @@
 package io.slotkeeper.coordinator.group;
 
+import static io.slotkeeper.coordinator.PeerMessages.address;
+
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.ClusterBus;
 import io.slotkeeper.bus.connection.MessageTransport;
@@ -7,6 +9,7 @@ import io.slotkeeper.coordinator.PeerMessages;
 import io.slotkeeper.coordinator.Replacement;
 import io.slotkeeper.coordinator.consensus.Admission;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
+import io.slotkeeper.coordinator.consensus.DataDirectory;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.slotkeeper.coordinator.group.AdmissionRules.Verdict;
 import io.vertx.core.Future;
@@ -37,7 +40,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class CoordinatorGroup implements Admission {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorGroup.class);
-    private static final String PREFIX = "slotkeeper.internal.coordinator.";
     private static final long QUERY_TIMEOUT_MILLIS = 500;
     private static final byte[] EMPTY = {};
     private static final long CONNECT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -112,7 +114,7 @@ public final class CoordinatorGroup implements Admission {
     // --- querying other coordinators -----------------------------------------------------------------------------
 
     @Override
-    public void admit(Candidate candidate) {
+    public void admit(DataDirectory candidate) {
         loadState(candidate);
         requireUniqueId();
         if (replacement == Replacement.ONCE
@@ -138,8 +140,7 @@ public final class CoordinatorGroup implements Admission {
                 case REFUSE ->
                     throw new IllegalStateException("coordinator " + id + " cannot start: " + verdict.text());
                 case ENTER -> {
-                    candidate.enter(
-                            verdict.group().orElseGet(() -> "slotkeeper-" + UUID.randomUUID()), DirectoryState.READY);
+                    candidate.enter(verdict.group().orElseGet(() -> "slotkeeper-" + UUID.randomUUID()));
                     entered(candidate, verdict.text());
                 }
                 case REPLACE -> {
@@ -174,20 +175,21 @@ public final class CoordinatorGroup implements Admission {
 
     private boolean areAllAnswering() {
         return present().stream()
-                .allMatch(other -> other.equals(id) || await(ask(other)).isPresent());
+                .allMatch(other ->
+                        other.equals(id) || ask(bus.transport(), other).await().isPresent());
     }
 
     private List<String> present() {
         return GroupView.present(bus, id);
     }
 
-    private void loadState(Candidate candidate) {
-        group = candidate.group().orElse("");
+    private void loadState(DataDirectory candidate) {
+        group = candidate.group();
         directoryState = candidate.directoryState();
         recordedVoters = candidate.voters();
     }
 
-    private void entered(Candidate candidate, String reason) {
+    private void entered(DataDirectory candidate, String reason) {
         loadState(candidate);
         LOG.info("Coordinator {} belongs to group {}: {}.", id, group, reason);
     }
@@ -222,7 +224,7 @@ public final class CoordinatorGroup implements Admission {
                         .count()
                 > 1) {
             // This coordinator does not answer requests yet, so any reply comes from the other process.
-            boolean alive = await(ask(id)).isPresent();
+            boolean alive = ask(bus.transport(), id).await().isPresent();
             if (alive || System.nanoTime() - deadline > 0) {
                 throw new IllegalStateException(
                         "another coordinator with the id " + id
@@ -238,9 +240,9 @@ public final class CoordinatorGroup implements Admission {
         recordedVoters.forEach(voter -> ids.add(voter.id()));
         ids.remove(id);
         Map<String, Future<Optional<CoordinatorInfo>>> asked = new TreeMap<>();
-        ids.forEach(peer -> asked.put(peer, ask(peer)));
+        ids.forEach(peer -> asked.put(peer, ask(bus.transport(), peer)));
         Map<String, CoordinatorInfo> answers = new TreeMap<>();
-        asked.forEach((peer, answer) -> await(answer).ifPresent(info -> answers.put(peer, normalizeOwnAddress(info))));
+        asked.forEach((peer, answer) -> answer.await().ifPresent(info -> answers.put(peer, normalizeOwnAddress(info))));
         return answers;
     }
 
@@ -251,26 +253,17 @@ public final class CoordinatorGroup implements Admission {
     private CoordinatorInfo normalizeOwnAddress(CoordinatorInfo other) {
         String here = peers.get(id);
         return other.peers().containsKey(id)
-                        && SameAddress.of(here, other.peers().get(id))
+                        && Voter.isSameAddress(here, other.peers().get(id))
                 ? other.withPeerAddress(id, here)
                 : other;
     }
 
-    private Future<Optional<CoordinatorInfo>> ask(String peer) {
-        return ask(bus.transport(), peer);
-    }
-
-    /** Queries the state of another coordinator. The result is empty if that coordinator does not respond. */
+    /** Queries the state of another coordinator. The result is empty if that coordinator does not respond, or its reply is malformed. */
     static Future<Optional<CoordinatorInfo>> ask(MessageTransport transport, String peer) {
         return transport
                 .request(address(peer, "introduction"), EMPTY, QUERY_TIMEOUT_MILLIS)
-                .map(reply -> CoordinatorInfo.of(PeerMessages.decode(reply)))
+                .map(reply -> Optional.of(CoordinatorInfo.of(PeerMessages.decode(reply))))
                 .otherwise(Optional.empty());
-    }
-
-    /** Returns the address at which a coordinator accepts one kind of group request. */
-    static String address(String coordinator, String action) {
-        return PREFIX + coordinator + "." + action;
     }
 
     /**
@@ -296,10 +289,6 @@ public final class CoordinatorGroup implements Admission {
             }
             pause();
         });
-    }
-
-    static <T> T await(Future<T> future) {
-        return future.toCompletionStage().toCompletableFuture().join();
     }
 
     private void pause() {

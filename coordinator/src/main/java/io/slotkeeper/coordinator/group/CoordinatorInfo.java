@@ -3,8 +3,6 @@ package io.slotkeeper.coordinator.group;
 import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
 import io.vertx.core.json.JsonObject;
 import java.util.Collections;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,7 +13,7 @@ import java.util.TreeMap;
  * @param protocol the version of records and messages; coordinators with different versions cannot read each other's
  *     log
  * @param peers the Raft addresses by ID: those of its group if known, otherwise those from {@code --peers}
- * @param names the voter names in the log by ID; empty for an earlier release, which uses the IDs as names
+ * @param names the voter names in the log by ID; empty until it knows the voters
  * @param directoryState the state of its data directory
  * @param group the name of the group that its directory belongs to; empty if there is none
  * @param leader the ID of the leader that it knows, possibly its own; empty if it knows no leader
@@ -54,27 +52,21 @@ record CoordinatorInfo(
                 .put("leader", leader);
     }
 
-    /** Parses a reply. Returns empty if the reply is not from a coordinator with this protocol. */
-    static Optional<CoordinatorInfo> of(JsonObject json) {
-        try {
-            return Optional.of(new CoordinatorInfo(
-                    json.getString("id"),
-                    json.getInteger("protocol"),
-                    texts(json.getJsonObject("peers")),
-                    texts(json.getJsonObject("names", new JsonObject())),
-                    DirectoryState.valueOf(json.getString("standing")),
-                    json.getString("group"),
-                    json.getString("leader")));
-        } catch (ClassCastException | IllegalArgumentException | NullPointerException e) {
-            return Optional.empty();
-        }
+    /** Parses a reply, and throws if it is malformed. */
+    static CoordinatorInfo of(JsonObject json) {
+        return new CoordinatorInfo(
+                json.getString("id"),
+                json.getInteger("protocol"),
+                texts(json.getJsonObject("peers")),
+                texts(json.getJsonObject("names")),
+                DirectoryState.valueOf(json.getString("standing")),
+                json.getString("group"),
+                json.getString("leader"));
     }
 
     private static SortedMap<String, String> texts(JsonObject json) {
         TreeMap<String, String> texts = new TreeMap<>();
-        for (Map.Entry<String, Object> each : json) {
-            texts.put(each.getKey(), (String) each.getValue());
-        }
+        json.forEach(each -> texts.put(each.getKey(), (String) each.getValue()));
         return texts;
     }
 }

@@ -1,5 +1,9 @@
 package io.slotkeeper.coordinator.group;
 
+import static io.slotkeeper.coordinator.PeerMessages.address;
+import static io.slotkeeper.coordinator.group.GroupChangeResult.done;
+import static io.slotkeeper.coordinator.group.GroupChangeResult.refused;
+
 import io.slotkeeper.bus.ClusterBus;
 import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.bus.connection.RequestFailedException;
@@ -13,10 +17,11 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,12 +43,11 @@ public final class GroupReconfigurer implements GroupOperations {
     private static final Logger LOG = LoggerFactory.getLogger(GroupReconfigurer.class);
     private static final int MAX_COORDINATORS = 5;
     private static final long REPLY_TIMEOUT_MILLIS = 5_000;
-    private static final long REPLY_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(REPLY_TIMEOUT_MILLIS);
     /** The timeout for a forwarded request. It exceeds all of the leader's own timeouts. */
     private static final long FORWARD_TIMEOUT_MILLIS = 40_000;
 
-    private static final long JOIN_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(25);
-    private static final long LEADER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long JOIN_TIMEOUT_MILLIS = 25_000;
+    private static final long LEADER_TIMEOUT_MILLIS = 3_000;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final byte[] EMPTY = {};
 
@@ -60,7 +64,7 @@ public final class GroupReconfigurer implements GroupOperations {
         this.transport = bus.transport();
         this.log = log;
         transport.handleRequests(
-                CoordinatorGroup.address(id, "enrol"),
+                address(id, "enrol"),
                 message -> Blocking.call(
                         "change-group",
                         () -> PeerMessages.encode(executeAsLeader(GroupChange.of(PeerMessages.decode(message)))
@@ -71,34 +75,42 @@ public final class GroupReconfigurer implements GroupOperations {
     public Future<List<ListedCoordinator>> list() {
         return Blocking.call("list-coordinators", () -> {
             TreeMap<String, ListedCoordinator> all = new TreeMap<>();
-            GroupView.present(bus, id).stream()
-                    .filter(name -> !name.equals(id))
-                    .toList()
-                    .forEach(name -> CoordinatorGroup.await(CoordinatorGroup.ask(transport, name))
-                            .map(found ->
-                                    new ListedCoordinator(name, found.peers().get(name), false))
-                            .ifPresent(found -> all.put(name, found)));
+            for (String name : GroupView.present(bus, id)) {
+                if (!name.equals(id)) {
+                    CoordinatorGroup.ask(transport, name)
+                            .await()
+                            .ifPresent(found -> all.put(
+                                    name,
+                                    new ListedCoordinator(name, found.peers().get(name), false)));
+                }
+            }
             // A coordinator that waits at a new address is still a voter at its old address.
             log.voters()
                     .forEach(voter -> all.merge(
                             voter.id(),
                             new ListedCoordinator(voter.id(), voter.address(), true),
-                            (waiting, known) -> SameAddress.of(waiting.address(), known.address()) ? known : waiting));
+                            (waiting, known) ->
+                                    Voter.isSameAddress(waiting.address(), known.address()) ? known : waiting));
             return List.copyOf(all.values());
         });
     }
 
     @Override
     public Future<GroupChangeResult> request(GroupChange change) {
-        return Blocking.call("change-group", () -> {
-            long deadline = System.nanoTime() + LEADER_TIMEOUT_NANOS;
-            GroupChangeResult result = attempt(change);
-            while (result.lacksLeader() && System.nanoTime() - deadline < 0) {
-                LockSupport.parkNanos(POLL_NANOS);
-                result = attempt(change);
-            }
-            return result;
-        });
+        return Blocking.call(
+                "change-group",
+                () -> poll(LEADER_TIMEOUT_MILLIS, () -> attempt(change), result -> !result.lacksLeader()));
+    }
+
+    /** Repeats an attempt until its result is final or the time is up, and returns the last result. */
+    private static <T> T poll(long timeoutMillis, Supplier<T> attempt, Predicate<T> isFinal) {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        T result = attempt.get();
+        while (!isFinal.test(result) && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(POLL_NANOS);
+            result = attempt.get();
+        }
+        return result;
     }
 
     private GroupChangeResult attempt(GroupChange change) {
@@ -107,25 +119,22 @@ public final class GroupReconfigurer implements GroupOperations {
             return executeAsLeader(change);
         }
         return leader.map(other -> forward(other, change))
-                .orElseGet(() -> GroupChangeResult.refused(
-                        RefusalCode.NOT_LEADER, "the coordinators have no leader at the moment; try again"));
+                .orElseGet(() ->
+                        refused(RefusalCode.NOT_LEADER, "the coordinators have no leader at the moment; try again"));
     }
 
     private GroupChangeResult forward(String leader, GroupChange change) {
-        try {
-            byte[] question = PeerMessages.encode(change.toJson());
-            return GroupChangeResult.of(PeerMessages.decode(CoordinatorGroup.await(
-                    transport.request(CoordinatorGroup.address(leader, "enrol"), question, FORWARD_TIMEOUT_MILLIS))));
-        } catch (CompletionException e) {
-            return RequestFailedException.isUndelivered(e.getCause())
-                    ? GroupChangeResult.refused(
-                            RefusalCode.NOT_LEADER, "the leader " + leader + " cannot be reached; try again")
-                    : outcomeUnknown("the leader " + leader + " did not answer");
-        }
+        return transport
+                .request(address(leader, "enrol"), PeerMessages.encode(change.toJson()), FORWARD_TIMEOUT_MILLIS)
+                .map(reply -> GroupChangeResult.of(PeerMessages.decode(reply)))
+                .otherwise(failure -> RequestFailedException.isUndelivered(failure)
+                        ? refused(RefusalCode.NOT_LEADER, "the leader " + leader + " cannot be reached; try again")
+                        : outcomeUnknown("the leader " + leader + " did not answer"))
+                .await();
     }
 
     private static GroupChangeResult outcomeUnknown(String reason) {
-        return GroupChangeResult.refused(
+        return refused(
                 RefusalCode.OUTCOME_UNKNOWN,
                 reason + "; check `slotkeeper coordinator list` before repeating the request");
     }
@@ -134,10 +143,10 @@ public final class GroupReconfigurer implements GroupOperations {
 
     private GroupChangeResult executeAsLeader(GroupChange change) {
         if (!log.isLeader()) {
-            return GroupChangeResult.refused(RefusalCode.NOT_LEADER, id + " is not the leader");
+            return refused(RefusalCode.NOT_LEADER, id + " is not the leader");
         }
         if (!changing.compareAndSet(false, true)) {
-            return GroupChangeResult.refused(
+            return refused(
                     RefusalCode.OPERATION_IN_PROGRESS,
                     "another change of the group is in progress; try again when it has finished");
         }
@@ -153,21 +162,16 @@ public final class GroupReconfigurer implements GroupOperations {
 
     private GroupChangeResult add(String added, String address) {
         List<Voter> others = votersExcept(added);
-        Optional<Voter> before =
-                log.voters().stream().filter(voter -> voter.id().equals(added)).findFirst();
-        if (before.filter(voter -> SameAddress.of(voter.address(), address)).isPresent()) {
-            return GroupChangeResult.done(added + " is already a member, at " + address + ".");
+        if (isVoterAt(added, address)) {
+            return done(added + " is already a member, at " + address + ".");
         }
-        Optional<Voter> sameAddress = others.stream()
-                .filter(voter -> SameAddress.of(voter.address(), address))
-                .findFirst();
-        if (sameAddress.isPresent()) {
-            return GroupChangeResult.refused(
-                    RefusalCode.WRONG_STATE,
-                    address + " is the address of " + sameAddress.get().id());
+        for (Voter other : others) {
+            if (Voter.isSameAddress(other.address(), address)) {
+                return refused(RefusalCode.WRONG_STATE, address + " is the address of " + other.id());
+            }
         }
         if (others.size() >= MAX_COORDINATORS) {
-            return GroupChangeResult.refused(
+            return refused(
                     RefusalCode.WRONG_STATE,
                     "there are " + MAX_COORDINATORS
                             + " coordinators already, and more would slow down every decision without adding"
@@ -178,14 +182,18 @@ public final class GroupReconfigurer implements GroupOperations {
 
     /** Returns a refusal unless the coordinator is waiting to be added at exactly this address. */
     private Optional<GroupChangeResult> checkWaitingAt(String added, String address) {
-        Optional<CoordinatorInfo> found = queryInfo(added);
+        // On a busy machine, a coordinator that has just started responds late.
+        Optional<CoordinatorInfo> found = poll(
+                REPLY_TIMEOUT_MILLIS,
+                () -> CoordinatorGroup.ask(transport, added).await(),
+                Optional::isPresent);
         if (found.isEmpty()) {
             return Optional.of(
                     notReady(added + " does not answer: start it first, with an empty --data-dir, the --seeds"
                             + " of the other coordinators, and --peers that list itself and some of the others"));
         }
         String reportedAddress = found.get().peers().get(added);
-        if (SameAddress.of(reportedAddress, address)) {
+        if (Voter.isSameAddress(reportedAddress, address)) {
             return Optional.empty();
         }
         return Optional.of(notReady(
@@ -195,50 +203,38 @@ public final class GroupReconfigurer implements GroupOperations {
                         : added + " is waiting at " + reportedAddress + ", not at " + address));
     }
 
-    /** Queries a coordinator with retries. On a busy machine, a coordinator that has just started responds late. */
-    private Optional<CoordinatorInfo> queryInfo(String added) {
-        long deadline = System.nanoTime() + REPLY_TIMEOUT_NANOS;
-        Optional<CoordinatorInfo> found = CoordinatorGroup.await(CoordinatorGroup.ask(transport, added));
-        while (found.isEmpty() && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(POLL_NANOS);
-            found = CoordinatorGroup.await(CoordinatorGroup.ask(transport, added));
-        }
-        return found;
-    }
-
     private static GroupChangeResult notReady(String text) {
-        return GroupChangeResult.refused(RefusalCode.COORDINATOR_NOT_READY, text);
+        return refused(RefusalCode.COORDINATOR_NOT_READY, text);
     }
 
     private GroupChangeResult invite(String added, String address) {
         LOG.info("Inviting coordinator {} at {} to join the group.", added, address);
         try {
-            CoordinatorGroup.await(
-                    transport.request(CoordinatorGroup.address(added, "invite"), EMPTY, REPLY_TIMEOUT_MILLIS));
-        } catch (CompletionException e) {
-            return notReady(e.getCause().getMessage());
+            transport
+                    .request(address(added, "invite"), EMPTY, REPLY_TIMEOUT_MILLIS)
+                    .await();
+        } catch (RuntimeException e) {
+            return notReady(e.getMessage());
         }
-        long deadline = System.nanoTime() + JOIN_TIMEOUT_NANOS;
-        while (System.nanoTime() - deadline < 0) {
-            if (log.voters().stream()
-                    .anyMatch(voter -> voter.id().equals(added) && SameAddress.of(voter.address(), address))) {
-                return GroupChangeResult.done(added + " is now a voter. " + size());
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-        }
-        return outcomeUnknown(added + " is not a voter yet; it keeps retrying, and its log shows the reason");
+        return poll(JOIN_TIMEOUT_MILLIS, () -> isVoterAt(added, address), joined -> joined)
+                ? done(added + " is now a voter. " + size())
+                : outcomeUnknown(added + " is not a voter yet; it keeps retrying, and its log shows the reason");
+    }
+
+    private boolean isVoterAt(String other, String address) {
+        return log.voters().stream()
+                .anyMatch(voter -> voter.id().equals(other) && Voter.isSameAddress(voter.address(), address));
     }
 
     private GroupChangeResult remove(String removed) {
         List<Voter> others = votersExcept(removed);
         if (others.size() == log.voters().size()) {
-            return GroupChangeResult.refused(
+            return refused(
                     RefusalCode.UNKNOWN_COORDINATOR,
                     "there is no coordinator " + removed + " in the group; the members are " + names(others));
         }
         if (others.isEmpty()) {
-            return GroupChangeResult.refused(
-                    RefusalCode.WRONG_STATE, removed + " is the only coordinator; add another one first");
+            return refused(RefusalCode.WRONG_STATE, removed + " is the only coordinator; add another one first");
         }
         Optional<GroupChangeResult> refusal = awaitQuorum(others, 0);
         if (refusal.isPresent()) {
@@ -246,30 +242,24 @@ public final class GroupReconfigurer implements GroupOperations {
         }
         if (removed.equals(id)) {
             return log.transferLeadership()
-                    .map(next ->
-                            GroupChangeResult.refused(RefusalCode.NOT_LEADER, next + " is now the leader; try again"))
+                    .map(next -> refused(RefusalCode.NOT_LEADER, next + " is now the leader; try again"))
                     .orElseGet(
                             () -> notReady(removed + " is the leader, and no other coordinator took over; try again"));
         }
         log.removeVoter(removed);
         LOG.info("Coordinator {} was removed from the group.", removed);
-        boolean notified = CoordinatorGroup.await(transport
-                .request(CoordinatorGroup.address(removed, "dismiss"), EMPTY, REPLY_TIMEOUT_MILLIS)
+        boolean notified = transport
+                .request(address(removed, "dismiss"), EMPTY, REPLY_TIMEOUT_MILLIS)
                 .map(answer -> true)
-                .otherwise(false));
-        return GroupChangeResult.done(removed + " was removed from the group"
+                .otherwise(false)
+                .await();
+        return done(removed + " was removed from the group"
                 + (notified ? " and is shutting down. " : ", but did not respond: do not start it again. ") + size());
     }
 
     /** Checks the quorum with retries, because a new leader has not had a response from every follower yet. */
     private Optional<GroupChangeResult> awaitQuorum(List<Voter> remaining, int additional) {
-        long deadline = System.nanoTime() + LEADER_TIMEOUT_NANOS;
-        Optional<GroupChangeResult> refusal = checkQuorum(remaining, additional);
-        while (refusal.isPresent() && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(POLL_NANOS);
-            refusal = checkQuorum(remaining, additional);
-        }
-        return refusal;
+        return poll(LEADER_TIMEOUT_MILLIS, () -> checkQuorum(remaining, additional), Optional::isEmpty);
     }
 
     /**
@@ -284,7 +274,7 @@ public final class GroupReconfigurer implements GroupOperations {
         int reachable = size - unreachable.size();
         return 2 * reachable > size
                 ? Optional.empty()
-                : Optional.of(GroupChangeResult.refused(
+                : Optional.of(refused(
                         RefusalCode.MAJORITY_AWAY,
                         "only " + reachable + " of the " + size
                                 + " coordinators would be reachable, which is not a quorum;" + " start "

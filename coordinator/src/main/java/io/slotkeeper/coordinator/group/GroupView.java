@@ -47,15 +47,12 @@ public final class GroupView {
         Address own = new Address(host(self), httpPort);
         PeerAddresses peerAddresses =
                 new PeerAddresses(bus.vertx(), bus.transport(), AddressNames.HTTP, self.id(), own);
-        peerAddresses.start();
         toMember = voter -> {
             if (voter.id().equals(self.id())) {
                 return new Member(self.id(), true, Optional.of(own));
             }
             // Take the host from the log, so that a process that impersonates a coordinator cannot redirect browsers.
-            Optional<Address> http = peerAddresses.port(voter.id()).stream()
-                    .mapToObj(port -> new Address(host(voter), port))
-                    .findFirst();
+            Optional<Address> http = peerAddresses.port(voter.id()).map(port -> new Address(host(voter), port));
             // The membership service can split for 30 s when its oldest member exits, while messages and the log keep
             // working.
             boolean present = peerAddresses.hasAnnouncedRecently(voter.id())
@@ -83,7 +80,7 @@ public final class GroupView {
 
     /** Returns the host of a voter as it is written in a URL. */
     private static String host(Voter voter) {
-        return voter.address().substring(0, voter.address().lastIndexOf(':'));
+        return Voter.hostOf(voter.address());
     }
 
     /** Returns the hosts of all coordinators, as they are written in a URL. */

@@ -8,7 +8,7 @@ import io.slotkeeper.core.map.Address;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -26,12 +26,9 @@ public final class PeerAddresses {
 
     private final Map<String, AddressEntry> announcements = new ConcurrentSkipListMap<>();
     private final Vertx vertx;
-    private final MessageTransport transport;
-    private final String topic;
     private final String id;
-    private final Address own;
-    private MessageTransport.Registration registration;
-    private long timer;
+    private final MessageTransport.Registration registration;
+    private final long timer;
 
     private record AddressEntry(Address address, long nanos) {
         boolean isValid() {
@@ -40,7 +37,7 @@ public final class PeerAddresses {
     }
 
     /**
-     * Creates the tracker without starting it.
+     * Starts sending and receiving announcements.
      *
      * @param topic the message address for the announcements
      * @param id the ID of this coordinator
@@ -48,14 +45,8 @@ public final class PeerAddresses {
      */
     public PeerAddresses(Vertx vertx, MessageTransport transport, String topic, String id, Address own) {
         this.vertx = vertx;
-        this.transport = transport;
-        this.topic = topic;
         this.id = id;
-        this.own = own;
-    }
 
-    /** Starts sending and receiving announcements. */
-    public void start() {
         registration = transport.subscribe(topic, this::received);
         byte[] message = new BinaryOutput()
                 .putText(id)
@@ -88,11 +79,10 @@ public final class PeerAddresses {
     }
 
     /** Returns the port of a coordinator, unless its announcement has expired. */
-    OptionalInt port(String coordinator) {
-        AddressEntry announcement = announcements.get(coordinator);
-        return announcement != null && announcement.isValid()
-                ? OptionalInt.of(announcement.address().port())
-                : OptionalInt.empty();
+    Optional<Integer> port(String coordinator) {
+        return Optional.ofNullable(announcements.get(coordinator))
+                .filter(AddressEntry::isValid)
+                .map(entry -> entry.address().port());
     }
 
     /** Returns whether the coordinator's latest announcement is recent. */

@@ -6,9 +6,7 @@ import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -29,11 +27,7 @@ record VoterRegistration(
      */
     void removeLostVoter() {
         if (isNameTaken(others.get())) {
-            Optional<String> failure = attempt(infos -> askLeader(infos, "expel"));
-            while (failure.isPresent()) {
-                pause.accept(failure.get());
-                failure = attempt(infos -> askLeader(infos, "expel"));
-            }
+            retry(new CompletableFuture<>(), infos -> askLeader(infos, "expel"));
         }
     }
 
@@ -57,22 +51,17 @@ record VoterRegistration(
     }
 
     private void retry(CompletableFuture<String> logFailed, Consumer<Map<String, CoordinatorInfo>> step) {
-        for (Optional<String> failure = attempt(step); failure.isPresent(); failure = attempt(step)) {
-            if (logFailed.isDone()) {
-                throw new IllegalStateException(
-                        "coordinator " + self.id() + " could not become a voter: " + logFailed.join());
+        while (true) {
+            try {
+                step.accept(others.get());
+                return;
+            } catch (IllegalStateException e) {
+                if (logFailed.isDone()) {
+                    throw new IllegalStateException(
+                            "coordinator " + self.id() + " could not become a voter: " + logFailed.join(), e);
+                }
+                pause.accept(String.valueOf(e.getMessage()));
             }
-            pause.accept(failure.get());
-        }
-    }
-
-    /** Runs one attempt, and returns the reason if it failed. */
-    private Optional<String> attempt(Consumer<Map<String, CoordinatorInfo>> step) {
-        try {
-            step.accept(others.get());
-            return Optional.empty();
-        } catch (IllegalStateException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
@@ -97,10 +86,11 @@ record VoterRegistration(
         JsonObject body =
                 new JsonObject().put("id", self.id()).put("name", self.name()).put("address", self.address());
         try {
-            CoordinatorGroup.await(transport.request(
-                    CoordinatorGroup.address(leader, action), PeerMessages.encode(body), CHANGE_TIMEOUT_MILLIS));
-        } catch (CompletionException e) {
-            throw new IllegalStateException(e.getCause().getMessage(), e);
+            transport
+                    .request(PeerMessages.address(leader, action), PeerMessages.encode(body), CHANGE_TIMEOUT_MILLIS)
+                    .await();
+        } catch (RuntimeException e) {
+            throw new IllegalStateException(e.getMessage(), e);
         }
     }
 }

@@ -123,7 +123,6 @@ final class TopologyVerticle extends VerticleBase {
                         AddressNames.TOPOLOGY,
                         sources.operations().id(),
                         backend.advertisedAddress()));
-                peerAddresses.get().start();
             }
             vertx.setPeriodic(REFRESH_MILLIS, tick -> {
                 if (clients.size() > 0) {

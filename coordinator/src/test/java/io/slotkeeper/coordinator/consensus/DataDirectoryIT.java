@@ -40,7 +40,7 @@ class DataDirectoryIT {
 
     @BeforeEach
     void writeRecords() throws Exception {
-        group = new LogGroup(directory, 1, new ConsensusTuning(10_000, 5_000));
+        group = new LogGroup(directory, 1, ConsensusTuning.DEFAULT);
         data = group.options("c1").dataDir();
         writeRecordsTo(group);
     }
@@ -204,7 +204,7 @@ class DataDirectoryIT {
     @Test
     void aDamagedSnapshotIsRefused() throws Exception {
         group.close();
-        group = new LogGroup(directory.resolve("small"), 1, new ConsensusTuning(20, 5_000));
+        group = new LogGroup(directory.resolve("small"), 1, LogGroup.tuning(20, 5_000));
         data = group.options("c1").dataDir();
         writeRecordsTo(group);
         group.stop("c1");

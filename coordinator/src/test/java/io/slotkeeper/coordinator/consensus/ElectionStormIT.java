@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
         matches = "[0-9]+",
         disabledReason = "a storm runs for -Dslotkeeper.storm.rounds")
 class ElectionStormIT {
-    private static final ConsensusTuning SHORT_TIMEOUT = ConsensusTuning.DEFAULT.withElectionTimeoutMillis(15);
+    private static final ConsensusTuning SHORT_TIMEOUT = LogGroup.withElectionTimeout(15);
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     /** The number of records per round. All of them fit into the history. */
     private static final int RECORDS = 150;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 class FullDiskIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final ConsensusTuning SMALL_SEGMENTS = new ConsensusTuning(10_000, 2_000).withSegmentBytes(4096);
+    private static final ConsensusTuning SMALL_SEGMENTS = LogGroup.tuning(10_000, 2_000, 4096);
 
     @TempDir
     Path directory;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * record.
  */
 class LogBackupIT {
-    private static final ConsensusTuning TUNING = new ConsensusTuning(10_000, 5_000);
+    private static final ConsensusTuning TUNING = ConsensusTuning.DEFAULT;
 
     @TempDir
     Path directory;

@@ -48,6 +48,21 @@ final class LogGroup implements AutoCloseable {
         }
     }
 
+    static ConsensusTuning tuning(long snapshotEvery, long proposeTimeoutMillis) {
+        return tuning(snapshotEvery, proposeTimeoutMillis, ConsensusTuning.DEFAULT.segmentBytes());
+    }
+
+    static ConsensusTuning tuning(long snapshotEvery, long proposeTimeoutMillis, int segmentBytes) {
+        return new ConsensusTuning(
+                snapshotEvery, proposeTimeoutMillis, segmentBytes, ConsensusTuning.DEFAULT.electionTimeoutMillis());
+    }
+
+    static ConsensusTuning withElectionTimeout(long millis) {
+        ConsensusTuning normal = ConsensusTuning.DEFAULT;
+        return new ConsensusTuning(
+                normal.snapshotEvery(), normal.proposeTimeoutMillis(), normal.segmentBytes(), millis);
+    }
+
     ConsensusOptions options(String id) {
         return new ConsensusOptions(id, peers, directory.resolve(id), identity, Optional.empty());
     }
@@ -68,7 +83,7 @@ final class LogGroup implements AutoCloseable {
     /** Starts a replacement member in the group with the given name. */
     RatisConsensusLog startReplacement(String id, String name) {
         RecordingListener listener = new RecordingListener();
-        Admission replacing = candidate -> candidate.enter(name, Admission.DirectoryState.REPLACING);
+        Admission replacing = candidate -> candidate.join(name, id);
         RatisConsensusLog log = RatisConsensusLog.open(options(id), replacing, listener, tuning);
         register(id, listener, log);
         return log;

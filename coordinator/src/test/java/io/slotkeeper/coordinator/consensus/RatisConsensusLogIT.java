@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.bus.access.ClusterRole;
+import io.slotkeeper.coordinator.consensus.ConsensusLog.NotLeaderException;
+import io.slotkeeper.coordinator.consensus.ConsensusLog.UncertainProposalException;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.testkit.Certificates;
 import java.nio.file.Files;
@@ -75,7 +77,7 @@ class RatisConsensusLogIT {
 
     @Test
     void snapshotsReplaceTheLogAndSurviveARestart() throws Exception {
-        try (LogGroup group = new LogGroup(directory, 1, new ConsensusTuning(100, 5_000))) {
+        try (LogGroup group = new LogGroup(directory, 1, LogGroup.tuning(100, 5_000))) {
             group.start("c1");
             group.awaitLeader();
             LogGroup.commit(group.running.get("c1"), 350);
@@ -92,7 +94,7 @@ class RatisConsensusLogIT {
 
     @Test
     void aGroupOfThreeSurvivesTheLossOfItsLeader() throws Exception {
-        try (LogGroup group = new LogGroup(directory, 3, new ConsensusTuning(40, 5_000)).startAll()) {
+        try (LogGroup group = new LogGroup(directory, 3, LogGroup.tuning(40, 5_000)).startAll()) {
             String leader = group.awaitLeader();
             LogGroup.commit(group.running.get(leader), 20);
             String follower = group.followerOf(leader);
@@ -122,7 +124,7 @@ class RatisConsensusLogIT {
     }
 
     private void assertLeaderReplacedQuickly(Optional<ClusterIdentity> identity) throws Exception {
-        ConsensusTuning longTimeout = ConsensusTuning.DEFAULT.withElectionTimeoutMillis(8_000);
+        ConsensusTuning longTimeout = LogGroup.withElectionTimeout(8_000);
         try (LogGroup group = new LogGroup(directory, 3, longTimeout, identity).startAll()) {
             String first = group.awaitLeader();
             String successor = group.followerOf(first);
@@ -142,7 +144,7 @@ class RatisConsensusLogIT {
 
     @Test
     void aFollowerThatWasDownForLongGetsASnapshot() throws Exception {
-        ConsensusTuning small = new ConsensusTuning(50, 5_000).withSegmentBytes(4096);
+        ConsensusTuning small = LogGroup.tuning(50, 5_000, 4096);
         try (LogGroup group = new LogGroup(directory, 3, small).startAll()) {
             String leader = group.awaitLeader();
             LogGroup.commit(group.running.get(leader), 10);
@@ -178,7 +180,7 @@ class RatisConsensusLogIT {
 
     @Test
     void aLostDirectoryIsReplacedWithoutItsVote() throws Exception {
-        ConsensusTuning small = new ConsensusTuning(50, 5_000).withSegmentBytes(4096);
+        ConsensusTuning small = LogGroup.tuning(50, 5_000, 4096);
         try (LogGroup group = new LogGroup(directory, 3, small).startAll()) {
             String leader = group.awaitLeader();
             LogGroup.commit(group.running.get(leader), 120);
@@ -248,7 +250,7 @@ class RatisConsensusLogIT {
 
     @Test
     void aGroupGrowsMovesAndShrinks() throws Exception {
-        try (LogGroup group = new LogGroup(directory, 1, new ConsensusTuning(50, 10_000).withSegmentBytes(8 << 10))) {
+        try (LogGroup group = new LogGroup(directory, 1, LogGroup.tuning(50, 10_000, 8 << 10))) {
             RatisConsensusLog first = group.start("c1");
             group.awaitLeader();
             LogGroup.commit(first, 120);
@@ -283,7 +285,7 @@ class RatisConsensusLogIT {
 
     @Test
     void proposalsHaveAnUnknownOutcomeWhenTheQuorumIsLost() throws Exception {
-        try (LogGroup group = new LogGroup(directory, 3, new ConsensusTuning(1_000, 1_000)).startAll()) {
+        try (LogGroup group = new LogGroup(directory, 3, LogGroup.tuning(1_000, 1_000)).startAll()) {
             String leader = group.awaitLeader();
             RatisConsensusLog log = group.running.get(leader);
             List<String> followers = group.options(leader).peers().keySet().stream()
@@ -315,7 +317,7 @@ class RatisConsensusLogIT {
 
     @Test
     void aBusyLeaderWithoutAQuorumLeadsUntilItIsAskedToStepDown() throws Exception {
-        try (LogGroup group = new LogGroup(directory, 3, new ConsensusTuning(1_000, 60_000)).startAll()) {
+        try (LogGroup group = new LogGroup(directory, 3, LogGroup.tuning(1_000, 60_000)).startAll()) {
             String leader = group.awaitLeader();
             RatisConsensusLog log = group.running.get(leader);
             LogGroup.commit(log, 1);
@@ -372,6 +374,6 @@ class RatisConsensusLogIT {
                         .get(20, TimeUnit.SECONDS))
                 .cause()
                 .isInstanceOfSatisfying(
-                        NotLeaderException.class, e -> assertThat(e.leader()).contains(leader));
+                        NotLeaderException.class, e -> assertThat(e).hasMessageEndingWith("ask " + leader));
     }
 }

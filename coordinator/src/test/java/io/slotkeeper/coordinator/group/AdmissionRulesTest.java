@@ -1,6 +1,7 @@
 package io.slotkeeper.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
 import io.slotkeeper.coordinator.group.AdmissionRules.Step;
@@ -169,8 +170,9 @@ class AdmissionRulesTest {
     @Test
     void coordinatorInfoRoundTrips() {
         CoordinatorInfo info = new CoordinatorInfo("c2", 1, PEERS, NAMES, DirectoryState.READY, "g", "c1");
-        assertThat(CoordinatorInfo.of(info.toJson())).contains(info);
-        assertThat(CoordinatorInfo.of(new JsonObject().put("id", "c2"))).isEmpty();
-        assertThat(CoordinatorInfo.of(info.toJson().put("standing", "LATER"))).isEmpty();
+        assertThat(CoordinatorInfo.of(info.toJson())).isEqualTo(info);
+        assertThatRuntimeException().isThrownBy(() -> CoordinatorInfo.of(new JsonObject().put("id", "c2")));
+        assertThatRuntimeException()
+                .isThrownBy(() -> CoordinatorInfo.of(info.toJson().put("standing", "LATER")));
     }
 }

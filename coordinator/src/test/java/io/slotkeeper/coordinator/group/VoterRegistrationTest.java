@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.bus.connection.ConnectionManager;
 import io.slotkeeper.bus.connection.MessageTransport;
+import io.slotkeeper.coordinator.PeerMessages;
 import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.vertx.core.Future;
@@ -78,7 +79,7 @@ class VoterRegistrationTest {
     }
 
     private void leaderAnswers(String action, int refusals) {
-        transport.handleRequests(CoordinatorGroup.address("c1", action), message -> {
+        transport.handleRequests(PeerMessages.address("c1", action), message -> {
             requests.add(action);
             return requests.size() <= refusals ? Future.failedFuture("not now") : Future.succeededFuture(new byte[0]);
         });

@@ -7,6 +7,6 @@ import org.junit.jupiter.api.Test;
 class WarmUpScenarioTest {
     @Test
     void everyPromotionCompletes() {
-        assertThat(WarmUpScenario.run(5)).isEqualTo(10);
+        assertThat(WarmUpScenario.run(5, () -> {})).isEqualTo(10);
     }
 }
