@@ -1,7 +1,6 @@
 package io.slotkeeper.core.control;
 
 import io.slotkeeper.core.adopt.Adoption;
-import io.slotkeeper.core.adopt.SettingChanges;
 import io.slotkeeper.core.declare.Declarations;
 import io.slotkeeper.core.declare.SuccessorSettings;
 import io.slotkeeper.core.detect.FailureDetector;
@@ -14,7 +13,6 @@ import io.slotkeeper.core.failover.SentinelClients;
 import io.slotkeeper.core.failover.WriteFailureSwitchover;
 import io.slotkeeper.core.group.Groups;
 import io.slotkeeper.core.lease.Leases;
-import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.loop.Responder;
 import io.slotkeeper.core.maintenance.Drains;
@@ -93,7 +91,6 @@ final class Leadership {
     private final SparePolicyRunner spares;
     private final Pauses pauses;
     private final Drains drains;
-    private final MaintenanceRequests maintenanceRequests;
     private final Adoption adoption;
     private final Groups groups;
     private final OperationProgressTracker progressTracker;
@@ -138,7 +135,7 @@ final class Leadership {
         spares = new SparePolicyRunner(context);
         pauses = new Pauses(context);
         drains = new Drains(context);
-        maintenanceRequests = new MaintenanceRequests(context, promotions, lostShards);
+
         declarations = new Declarations(context);
         successors = new SuccessorSettings(context);
         adoption = new Adoption(context, declarations);
@@ -223,7 +220,7 @@ final class Leadership {
         }
         sentinelClients.tick();
         check.shards().stream().filter(context::isManaging).forEach(shard -> {
-            SettingChanges.record(context, shard);
+            adoption.recordReplacedSettings(shard);
             successors.reconcile(shard);
             lostWrites.tick(shard);
         });
@@ -357,26 +354,19 @@ final class Leadership {
 
     private void dispatch(Responder responder, Request<?> request) {
         long id = responder.requestId();
-        if (request instanceof PromotionRequest promotion) {
-            promotions.onRequest(promotion, result -> context.emit(new Effect.Answer(id, result)));
-        } else if (request instanceof OperationRequest operation) {
-            operations.onRequest(responder, operation);
-        } else if (request instanceof MaintenanceRequest.Declare declare) {
-            declarations.onRequest(id, declare);
-        } else if (request instanceof MaintenanceRequest.SentinelLookup lookup) {
-            sentinelClients.onLookup(id, lookup.node());
-        } else if (request instanceof MaintenanceRequest.AccessLostWrites access) {
-            lostWrites.onRequest(id, access);
-        } else if (request instanceof MaintenanceRequest.ListLostWrites list) {
-            lostWrites.onRequest(id, list);
-        } else if (request instanceof MaintenanceRequest maintenance) {
-            maintenanceRequests.onRequest(id, maintenance);
-        } else if (request instanceof DrillRequest drill) {
-            drills.onRequest(id, drill);
-        } else if (request instanceof ManagementRequest management && groups.handles(management)) {
-            groups.onRequest(id, management);
-        } else if (request instanceof ManagementRequest management) {
-            adoption.onRequest(id, management);
+        switch (request) {
+            case PromotionRequest promotion -> promotions.onRequest(promotion, responder::answer);
+            case OperationRequest operation -> operations.onRequest(responder, operation);
+            case MaintenanceRequest.Declare declare -> declarations.onRequest(responder, declare);
+            case MaintenanceRequest.SentinelLookup lookup -> sentinelClients.onLookup(id, lookup.node());
+            case MaintenanceRequest.AccessLostWrites access -> lostWrites.onRequest(id, access);
+            case MaintenanceRequest.ListLostWrites list -> lostWrites.onRequest(id, list);
+            case MaintenanceRequest maintenance ->
+                new MaintenanceRequests(context, promotions, lostShards, responder).onRequest(maintenance);
+            case DrillRequest drill -> drills.onRequest(responder, drill);
+            case ManagementRequest management
+            when groups.handles(management) -> groups.onRequest(responder, management);
+            case ManagementRequest management -> adoption.onRequest(responder, management);
         }
     }
 

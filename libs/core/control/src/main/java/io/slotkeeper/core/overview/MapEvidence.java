@@ -102,8 +102,7 @@ public final class MapEvidence {
 
     /** Returns whether at least half of the writable primaries see the slot owners that the map names. */
     private static Verdict gossip(SlotMap map, List<ShardEvidence> shards) {
-        long digest = ViewDigest.of(map.shards().stream()
-                .collect(Collectors.toMap(shard -> shard.primary().id(), Shard::slots)));
+        long digest = ViewDigest.of(map);
         List<ReportedNodeState> witnesses = shards.stream()
                 .flatMap(evidence -> evidence.writablePrimary().stream())
                 .toList();

@@ -3,15 +3,24 @@ package io.slotkeeper.core.adopt;
 import io.slotkeeper.core.declare.Declarations;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.Responder;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.OwnSettings;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.raftlog.GenerationStarted;
 import io.slotkeeper.core.raftlog.ManagementMode;
 import io.slotkeeper.core.raftlog.ManagementModeChanged;
+import io.slotkeeper.core.raftlog.SettingsReplaced;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.ManagementRequest;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -45,7 +54,6 @@ public final class Adoption {
 
     private final LoopContext context;
     private final Declarations declarations;
-    private final ModeChanges changes;
     private final ManagementRequests requests;
     private final ClusterRelease clusterRelease;
     private List<Shard> lastTopology = List.of();
@@ -56,19 +64,19 @@ public final class Adoption {
     public Adoption(LoopContext context, Declarations declarations) {
         this.context = context;
         this.declarations = declarations;
-        this.changes = new ModeChanges(context);
-        this.requests = new ManagementRequests(context, declarations, changes);
+
+        this.requests = new ManagementRequests(context, declarations, this);
         this.clusterRelease = new ClusterRelease(context, shard -> true);
         this.modeSinceNanos = context.now().nanos();
     }
 
-    public void onRequest(long requestId, ManagementRequest request) {
-        requests.onRequest(requestId, request);
+    public void onRequest(Responder responder, ManagementRequest request) {
+        requests.onRequest(responder, request);
     }
 
     public void tick() {
         requests.tick();
-        switch (changes.mode()) {
+        switch (mode()) {
             case OBSERVING -> followNodes();
             case TAKING_OVER -> takeOver();
             case HANDING_BACK -> handBack();
@@ -85,13 +93,12 @@ public final class Adoption {
      * query this group then get the real topology.
      */
     private void yieldToOtherGroup() {
-        if (!changes.isEmpty() && !context.state().operations().hasLive()) {
-            context.propose(changes.record(
+        if (!isEmpty() && !context.state().operations().hasLive()) {
+            enter(
                     ManagementMode.OBSERVING,
-                    List.of(),
                     "SUPERSEDED",
                     "Another coordinator group has taken over the nodes, and the agents obey that group. This group now only"
-                            + " observes. Stop it, or take the nodes back with `slotkeeper adopt`."));
+                            + " observes. Stop it, or take the nodes back with `slotkeeper adopt`.");
         }
     }
 
@@ -108,15 +115,15 @@ public final class Adoption {
 
     /** Updates the slot map from the nodes, once their reports have been stable for a while. */
     private void followNodes() {
-        List<Shard> topology = TopologyReader.read(context.state().map(), changes.observedNodes())
-                .map(changes::changed)
+        List<Shard> topology = TopologyReader.read(context.state().map(), observedNodes())
+                .map(this::changed)
                 .orElse(List.of());
         if (!topology.equals(lastTopology)) {
             lastTopology = topology;
             topologySinceNanos = context.now().nanos();
         }
         if (!topology.isEmpty() && context.now().millisSince(topologySinceNanos) >= SETTLED_MILLIS) {
-            context.propose(changes.record(
+            context.propose(record(
                     ManagementMode.OBSERVING,
                     topology,
                     "OBSERVED",
@@ -128,7 +135,7 @@ public final class Adoption {
         if (!ensureNewGeneration()) {
             return;
         }
-        List<ObservedNode> unconfigured = changes.nodesOfMap().stream()
+        List<ObservedNode> unconfigured = nodesOfMap().stream()
                 .map(context::observed)
                 // Skip nodes that are down: their replicas already leave failovers to Slotkeeper, and they are
                 // configured when they return.
@@ -138,48 +145,42 @@ public final class Adoption {
                         .isEmpty())
                 .toList();
         if (unconfigured.isEmpty()) {
-            context.propose(changes.record(
+            enter(
                     ManagementMode.IN_CHARGE,
-                    List.of(),
                     "ADOPTED",
                     "Slotkeeper now manages the cluster. The built-in automatic failover is disabled on all nodes, and their previous settings"
-                            + " are saved for `slotkeeper release`."));
+                            + " are saved for `slotkeeper release`.");
         } else if (context.now().millisSince(modeSinceNanos) > ADOPTION_TIMEOUT_MILLIS) {
-            context.propose(changes.record(
+            enter(
                     ManagementMode.HANDING_BACK,
-                    List.of(),
                     "ADOPTION_FAILED",
                     "The adoption failed, because these nodes could not be configured within "
                             + ADOPTION_TIMEOUT_MILLIS / 1000 + " s: "
                             + unconfigured.stream().map(ObservedNode::name).collect(Collectors.joining(", "))
-                            + ". Slotkeeper is restoring the previous settings."));
+                            + ". Slotkeeper is restoring the previous settings.");
         }
     }
 
     private void handBack() {
         Optional<String> risk = clusterRelease.risk();
         if (risk.isPresent()) {
-            context.propose(
-                    changes.record(
-                            ManagementMode.TAKING_OVER,
-                            List.of(),
-                            "RELEASE_ABORTED",
-                            "The release is aborted: " + risk.get()
-                                    + ". Slotkeeper manages the cluster again; repeat `slotkeeper release` once it is healthy."));
+            enter(
+                    ManagementMode.TAKING_OVER,
+                    "RELEASE_ABORTED",
+                    "The release is aborted: " + risk.get()
+                            + ". Slotkeeper manages the cluster again; repeat `slotkeeper release` once it is healthy.");
         } else if (clusterRelease.advance()) {
-            context.propose(
-                    changes.record(
-                            ManagementMode.OBSERVING,
-                            List.of(),
-                            "RELEASED",
-                            "The cluster is released. The nodes have their previous settings and handle failovers themselves again. Slotkeeper only observes."));
+            enter(
+                    ManagementMode.OBSERVING,
+                    "RELEASED",
+                    "The cluster is released. The nodes have their previous settings and handle failovers themselves again. Slotkeeper only observes.");
         }
     }
 
     public void onApplied(SlotMapRecord record) {
         if (record instanceof ManagementModeChanged changed) {
             if (changed.from() == ManagementMode.TAKING_OVER && changed.to() == ManagementMode.IN_CHARGE) {
-                declarations.takeOver(changes.nodesOfMap());
+                declarations.takeOver(nodesOfMap());
             }
             modeSinceNanos = context.now().nanos();
             lastTopology = List.of();
@@ -188,5 +189,74 @@ public final class Adoption {
         } else if (record instanceof GenerationStarted) {
             generationBegun = true;
         }
+    }
+
+    /** Commits the values that the agents of a managed shard or group report, unless the log has them. */
+    public void recordReplacedSettings(Shard shard) {
+        if (shard.state() != ShardState.ACTIVE) {
+            return;
+        }
+        List<ObservedNode> nodes = context.view(shard)
+                .nodes()
+                .filter(node -> {
+                    OwnSettings saved = context.management().ownSettings(node.id());
+                    return !saved.with(ManagementTexts.reported(node)).equals(saved);
+                })
+                .toList();
+        if (!nodes.isEmpty()) {
+            SortedMap<NodeId, OwnSettings> values = new TreeMap<>();
+            nodes.forEach(node -> values.put(node.id(), ManagementTexts.reported(node)));
+            String text = "Slotkeeper replaces settings until `slotkeeper release`."
+                    + ManagementTexts.describe(
+                            nodes, "", node -> ManagementTexts.reported(node).describeChanges());
+            context.propose(
+                    new SettingsReplaced(shard.id(), values, text, context.now().epochMillis()));
+        }
+    }
+
+    ManagementMode mode() {
+        return context.management().mode();
+    }
+
+    /** Returns whether the slot map has no shards yet. */
+    boolean isEmpty() {
+        return context.state().map().shards().isEmpty();
+    }
+
+    /** Returns the shards, or an empty list if they equal those in the slot map. */
+    List<Shard> changed(List<Shard> shards) {
+        return shards.equals(List.copyOf(context.state().map().shards())) ? List.of() : shards;
+    }
+
+    private void enter(ManagementMode to, String code, String text) {
+        context.propose(record(to, List.of(), code, text));
+    }
+
+    ManagementModeChanged record(ManagementMode to, List<Shard> shards, String code, String text) {
+        SortedMap<NodeId, NodeConfig> former = new TreeMap<>();
+        if (to == ManagementMode.TAKING_OVER && mode() == ManagementMode.HANDING_BACK) {
+            former.putAll(context.management().originalConfig());
+        } else if (to == ManagementMode.TAKING_OVER) {
+            observedNodes()
+                    .forEach(s -> s.reportedState()
+                            .ifPresent(nodeState ->
+                                    former.put(s.id(), nodeState.config().restoredOnRelease())));
+        }
+        return new ManagementModeChanged(
+                context.state().map().version(),
+                mode(),
+                to,
+                shards,
+                former,
+                new ManagementModeChanged.Reason(code, text),
+                context.now().epochMillis());
+    }
+
+    List<ObservedNode> observedNodes() {
+        return context.state().nodes().values().stream().map(context::observed).toList();
+    }
+
+    List<Node> nodesOfMap() {
+        return context.state().map().shards().stream().flatMap(Shard::nodes).toList();
     }
 }

@@ -2,22 +2,28 @@ package io.slotkeeper.core.adopt;
 
 import io.slotkeeper.core.declare.CommonNodeConfig;
 import io.slotkeeper.core.declare.Declarations;
+import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.diagnosis.ObservedNode;
-import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.Responder;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.CommandOutcome;
+import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.raftlog.ManagementMode;
 import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.request.RefusedException;
 import io.slotkeeper.core.slot.KeySlot;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,48 +37,49 @@ final class ManagementRequests {
     /** How often an adoption is checked before it is refused because the slot map changes during each check. */
     private static final int ADOPTION_CHECKS = 3;
 
+    private static final long MAX_WAIT_MILLIS = 2000;
+
     private final LoopContext context;
     private final Declarations declarations;
-    private final ModeChanges changes;
-    private final PendingRegistrations pendingRegistrations;
+    private final Adoption adoption;
+    private final Deque<Waiter> waiters = new ArrayDeque<>();
 
-    ManagementRequests(LoopContext context, Declarations declarations, ModeChanges changes) {
+    ManagementRequests(LoopContext context, Declarations declarations, Adoption adoption) {
         this.context = context;
         this.declarations = declarations;
-        this.changes = changes;
-        this.pendingRegistrations = new PendingRegistrations(context);
+        this.adoption = adoption;
     }
 
-    /** Continues the requests that wait for agents to register. */
-    void tick() {
-        pendingRegistrations.tick();
-    }
-
-    void onRequest(long requestId, ManagementRequest request) {
+    void onRequest(Responder responder, ManagementRequest request) {
         boolean dryRun = request.dryRun();
         switch (request.action()) {
-            case OBSERVE -> pendingRegistrations.await(() -> observe(requestId, dryRun));
-            case ADOPT -> pendingRegistrations.await(() -> adopt(requestId, dryRun, ADOPTION_CHECKS));
-            case RELEASE -> release(requestId, dryRun);
+            case OBSERVE -> awaitRegistrations(responder, () -> observe(responder, dryRun));
+            case ADOPT -> awaitRegistrations(responder, () -> adopt(responder, dryRun, ADOPTION_CHECKS));
+            case RELEASE -> release(responder, dryRun);
         }
     }
 
-    private void observe(long requestId, boolean dryRun) {
-        if (changes.mode() == ManagementMode.OBSERVING) {
-            answer(requestId, "Slotkeeper is already observing the cluster.");
-        } else if (changes.mode() != ManagementMode.IN_CHARGE || !changes.isEmpty()) {
-            context.refuse(
-                    requestId,
+    /** Operators often run a command right after starting the agents, so a request that needs all nodes waits briefly for their registrations. */
+    private void awaitRegistrations(Responder responder, Runnable step) {
+        waiters.add(new Waiter(context.now().nanos(), () -> responder.attempt(step)));
+        tick();
+    }
+
+    private void observe(Responder responder, boolean dryRun) {
+        if (adoption.mode() == ManagementMode.OBSERVING) {
+            responder.answer(new ManagementResult.Accepted("Slotkeeper is already observing the cluster."));
+        } else if (adoption.mode() != ManagementMode.IN_CHARGE || !adoption.isEmpty()) {
+            throw new RefusedException(
                     RefusalCode.ALREADY_IN_CHARGE,
-                    "Slotkeeper is " + changes.mode().displayName()
+                    "Slotkeeper is " + adoption.mode().displayName()
                             + "; release the cluster first with `slotkeeper release`");
         } else {
-            Optional<List<Shard>> topology = TopologyReader.read(context.state().map(), changes.observedNodes());
+            Optional<List<Shard>> topology = TopologyReader.read(context.state().map(), adoption.observedNodes());
             if (topology.filter(this::isCompleteEnough).isEmpty()) {
-                refuseToObserve(requestId);
+                refuseToObserve(responder);
             } else {
                 change(
-                        requestId,
+                        responder,
                         dryRun,
                         ManagementMode.OBSERVING,
                         topology.get(),
@@ -90,46 +97,49 @@ final class ManagementRequests {
         int slots = shards.stream().mapToInt(shard -> shard.slots().size()).sum();
         return slots == KeySlot.SLOTS
                 || (!shards.isEmpty()
-                        && AdoptionCheck.unavailableNodes(changes.observedNodes())
+                        && AdoptionCheck.unavailableNodes(adoption.observedNodes())
                                 .isEmpty());
     }
 
-    private void refuseToObserve(long requestId) {
-        List<String> unavailableNodes = AdoptionCheck.unavailableNodes(changes.observedNodes());
-        if (unavailableNodes.isEmpty() && pendingRegistrations.problems().isEmpty()) {
-            context.refuse(
-                    requestId,
+    private void refuseToObserve(Responder responder) {
+        List<String> unavailableNodes = AdoptionCheck.unavailableNodes(adoption.observedNodes());
+        if (unavailableNodes.isEmpty() && unregistered().findAny().isEmpty()) {
+            throw new RefusedException(
                     RefusalCode.ADOPTION_REFUSED,
                     "no agent has reported a node that owns slots, or the nodes disagree about the owners; start an agent for"
                             + " every node, and run `redis-cli --cluster check`");
         } else {
-            refuseAdoption(requestId, unavailableNodes, "");
+            refuseAdoption(responder, unavailableNodes, "");
         }
     }
 
-    private void adopt(long requestId, boolean dryRun, int checksLeft) {
-        if (changes.mode() != ManagementMode.OBSERVING
-                && !(changes.mode() == ManagementMode.IN_CHARGE && changes.isEmpty())) {
-            context.refuse(
-                    requestId,
+    private void adopt(Responder responder, boolean dryRun, int checksLeft) {
+        if (adoption.mode() != ManagementMode.OBSERVING
+                && !(adoption.mode() == ManagementMode.IN_CHARGE && adoption.isEmpty())) {
+            throw new RefusedException(
                     RefusalCode.ALREADY_IN_CHARGE,
-                    "Slotkeeper is " + changes.mode().displayName() + "; there is nothing to adopt");
-            return;
+                    "Slotkeeper is " + adoption.mode().displayName() + "; there is nothing to adopt");
         }
-        List<ObservedNode> observedNodes = AdoptionCheck.members(changes.observedNodes());
+        List<ObservedNode> observedNodes = AdoptionCheck.members(adoption.observedNodes());
         List<String> problems = AdoptionCheck.problems(observedNodes);
         Optional<ObservedNode> nodeWithUnknownPeers = AdoptionCheck.findNodeWithUnknownPeers(observedNodes);
         if (nodeWithUnknownPeers.isPresent()) {
             List<NodeId> members = observedNodes.stream().map(ObservedNode::id).toList();
-            sendCommand(
-                    nodeWithUnknownPeers.get().node(),
+            Node node = nodeWithUnknownPeers.get().node();
+            Optional<Shard> shard = context.state().map().shardOf(node.id());
+            context.send(
+                    node,
+                    shard.map(Shard::id).orElse(""),
+                    shard.map(context.state()::nextElectionEpoch).orElse(0L),
                     new AgentCommand.CheckMembers(members),
-                    outcome -> refuseAdoption(requestId, problems, outcome.done() ? "" : " " + outcome.text()));
+                    Long.MAX_VALUE,
+                    TIMEOUT_MILLIS,
+                    outcome -> refuseAdoption(responder, problems, outcome.done() ? "" : " " + outcome.text()));
             return;
         }
         Optional<List<Shard>> topology = TopologyReader.read(context.state().map(), observedNodes);
         if (!problems.isEmpty() || topology.isEmpty()) {
-            refuseAdoption(requestId, problems, "");
+            refuseAdoption(responder, problems, "");
             return;
         }
         List<Shard> shards = topology.get();
@@ -138,85 +148,91 @@ final class ManagementRequests {
                 observedNodes.stream().map(ObservedNode::node).toList(), agreement -> {
                     if (context.state().map().version() == version) {
                         String text = ManagementTexts.shards(shards)
-                                + StandbyNotice.of(context, shards)
-                                + ManagementTexts.takeOver(observedNodes)
+                                + ManagementTexts.standbys(context, shards)
+                                + ManagementTexts.adoption(observedNodes)
                                 + agreement.map(CommonNodeConfig::text).orElse("");
-                        change(requestId, dryRun, ManagementMode.TAKING_OVER, shards, "ADOPT_REQUESTED", text);
+                        change(responder, dryRun, ManagementMode.TAKING_OVER, shards, "ADOPT_REQUESTED", text);
                     } else if (checksLeft > 1) {
-                        adopt(requestId, dryRun, checksLeft - 1);
+                        responder.attempt(() -> adopt(responder, dryRun, checksLeft - 1));
                     } else {
-                        refuseAdoption(requestId, List.of("The cluster changed during the check; try again."), "");
+                        refuseAdoption(responder, List.of("The cluster changed during the check; try again."), "");
                     }
                 });
     }
 
-    private void refuseAdoption(long requestId, List<String> problems, String details) {
-        String reason = Stream.concat(pendingRegistrations.problems().stream(), problems.stream())
-                .collect(Collectors.joining(" "));
-        context.refuse(requestId, RefusalCode.ADOPTION_REFUSED, "nothing was changed. " + reason + details);
+    private void refuseAdoption(Responder responder, List<String> problems, String details) {
+        // The usual advice to start an agent would not help where one runs, but has not registered its node.
+        Stream<String> unregistered =
+                unregistered().map(ManagementRequests::problemText).sorted();
+        String reason = Stream.concat(unregistered, problems.stream()).collect(Collectors.joining(" "));
+        responder.refuse(RefusalCode.ADOPTION_REFUSED, "nothing was changed. " + reason + details);
     }
 
-    private void release(long requestId, boolean dryRun) {
-        if (changes.mode() == ManagementMode.OBSERVING || changes.mode() == ManagementMode.HANDING_BACK) {
-            answer(requestId, "Slotkeeper is already " + changes.mode().displayName() + ".");
-        } else if (changes.isEmpty()) {
-            context.refuse(
-                    requestId,
-                    RefusalCode.CLUSTER_NOT_FORMED,
-                    "the cluster has no shards, so there is nothing to release");
+    private void release(Responder responder, boolean dryRun) {
+        if (adoption.mode() == ManagementMode.OBSERVING || adoption.mode() == ManagementMode.HANDING_BACK) {
+            responder.answer(new ManagementResult.Accepted(
+                    "Slotkeeper is already " + adoption.mode().displayName() + "."));
+        } else if (adoption.isEmpty()) {
+            throw new RefusedException(
+                    RefusalCode.CLUSTER_NOT_FORMED, "the cluster has no shards, so there is nothing to release");
         } else if (!context.state().elections().isEmpty()
                 || context.state().operations().hasLive()) {
-            context.refuse(
-                    requestId,
+            throw new RefusedException(
                     RefusalCode.OPERATION_IN_PROGRESS,
                     "a failover, switchover or operation is in progress; wait for it to end, or abort the operation"
                             + " (see `slotkeeper operations`)");
         } else {
-            releaseIfSafe(requestId, dryRun);
-        }
-    }
-
-    private void releaseIfSafe(long requestId, boolean dryRun) {
-        List<String> problems = ReleaseCheck.problems(
-                context.state().map().shards().stream().map(context::view).toList());
-        if (problems.isEmpty()) {
-            List<ObservedNode> observedNodes =
-                    changes.nodesOfMap().stream().map(context::observed).toList();
-            String text = ManagementTexts.release(observedNodes, context.management());
-            change(requestId, dryRun, ManagementMode.HANDING_BACK, List.of(), "RELEASE_REQUESTED", text);
-        } else {
-            context.refuse(requestId, RefusalCode.ADOPTION_REFUSED, String.join(". ", problems));
+            List<ShardView> shards =
+                    context.state().map().shards().stream().map(context::view).toList();
+            List<String> problems = ReleaseCheck.problems(shards);
+            if (!problems.isEmpty()) {
+                throw new RefusedException(RefusalCode.ADOPTION_REFUSED, String.join(". ", problems));
+            }
+            String text = ManagementTexts.release(
+                    adoption.nodesOfMap().stream().map(context::observed).toList(), context.management());
+            change(responder, dryRun, ManagementMode.HANDING_BACK, List.of(), "RELEASE_REQUESTED", text);
         }
     }
 
     private void change(
-            long requestId, boolean dryRun, ManagementMode to, List<Shard> shards, String code, String text) {
+            Responder responder, boolean dryRun, ManagementMode to, List<Shard> shards, String code, String text) {
         if (dryRun) {
-            answer(requestId, ManagementTexts.dryRun(to) + text);
-            return;
+            responder.answer(new ManagementResult.Accepted(ManagementTexts.dryRun(to) + text));
+        } else {
+            responder.commit(
+                    adoption.record(to, adoption.changed(shards), code, text),
+                    () -> responder.answer(new ManagementResult.Accepted(text)));
         }
-        context.proposeFor(
-                requestId,
-                changes.record(to, changes.changed(shards), code, text),
-                outcome -> outcome.rejection()
-                        .ifPresentOrElse(
-                                reason -> context.refuse(requestId, RefusalCode.OPERATION_IN_PROGRESS, reason.text()),
-                                () -> answer(requestId, text)));
     }
 
-    private void sendCommand(Node node, AgentCommand command, Consumer<CommandOutcome> callback) {
-        Optional<Shard> shard = context.state().map().shardOf(node.id());
-        context.send(
-                node,
-                shard.map(Shard::id).orElse(""),
-                shard.map(context.state()::nextElectionEpoch).orElse(0L),
-                command,
-                Long.MAX_VALUE,
-                TIMEOUT_MILLIS,
-                callback);
+    private record Waiter(long sinceNanos, Runnable callback) {}
+
+    /** Continues the requests that wait for agents to register. */
+    void tick() {
+        while (!waiters.isEmpty() && isDue(waiters.peek())) {
+            waiters.remove().callback().run();
+        }
     }
 
-    private void answer(long requestId, String text) {
-        context.emit(new Effect.Answer(requestId, new ManagementResult.Accepted(text)));
+    private boolean isDue(Waiter waiter) {
+        return context.now().millisSince(waiter.sinceNanos()) >= MAX_WAIT_MILLIS
+                || unregistered().noneMatch(report -> report.problem() == NodeProblem.NONE);
+    }
+
+    private static String problemText(AgentReport report) {
+        String server = "The server " + report.identity().host() + ":"
+                + report.identity().port() + " of agent " + report.identity().name();
+        return report.problem() == NodeProblem.NONE
+                ? server + " has not responded yet; start it, or correct the agent's --redis option."
+                : server + " cannot be used: " + report.problem().text() + ".";
+    }
+
+    private Stream<AgentReport> unregistered() {
+        Set<String> registered =
+                context.state().nodes().values().stream().map(Node::agent).collect(Collectors.toSet());
+        return context.detector().sessions().stream()
+                .map(AgentSession::report)
+                .filter(report -> context.detector().isAlive(report.identity().name(), context.now()))
+                .filter(report -> !registered.contains(report.identity().name()));
     }
 }

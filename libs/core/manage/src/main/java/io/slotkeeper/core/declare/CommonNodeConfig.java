@@ -1,5 +1,6 @@
 package io.slotkeeper.core.declare;
 
+import io.slotkeeper.core.map.Names;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeLocalConfig;
 import io.slotkeeper.core.settings.AclRules;
@@ -10,7 +11,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
 
 /**
  * The users, settings and function libraries that are identical on all nodes of a running cluster. An adoption makes
@@ -64,11 +64,8 @@ public record CommonNodeConfig(SortedMap<String, String> identical, SortedSet<St
     }
 
     private static String sentence(String prefix, Collection<String> names) {
-        if (names.isEmpty()) {
-            return "";
-        }
-        String more = names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "";
-        return prefix + names.stream().limit(MAX_NAMES).map(Declared::label).collect(Collectors.joining(", ")) + more
-                + ".";
+        return names.isEmpty()
+                ? ""
+                : prefix + Names.firstFew(names.stream().map(Declared::label).toList(), MAX_NAMES) + ".";
     }
 }

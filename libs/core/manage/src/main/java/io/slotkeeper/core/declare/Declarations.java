@@ -2,6 +2,7 @@ package io.slotkeeper.core.declare;
 
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.Responder;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ForeignChangePolicy;
@@ -268,8 +269,7 @@ public final class Declarations {
     }
 
     /** Handles a request to set a managed entry, or to stop managing it. */
-    public void onRequest(long id, MaintenanceRequest.Declare request) {
-        new DeclarationRequests(context, agents, request.name())
-                .onRequest(id, request.withName(Declared.withoutGroup(request.name())));
+    public void onRequest(Responder responder, MaintenanceRequest.Declare request) {
+        new DeclarationRequest(context, agents, responder, request).run();
     }
 }

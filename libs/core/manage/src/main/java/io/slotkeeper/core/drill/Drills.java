@@ -1,8 +1,10 @@
 package io.slotkeeper.core.drill;
 
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.failover.Promotions;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.Responder;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
@@ -20,6 +22,7 @@ import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.DrillResult;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.request.RefusedException;
 import io.slotkeeper.core.request.Result;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +46,7 @@ public final class Drills {
     static final String CODE = "DRILL";
 
     private static final long COMMAND_TIMEOUT_MILLIS = 3000;
+
     /** The command's deadline. A later command would inject a fault that the operator no longer expects. */
     private static final long START_WITHIN_NANOS = 1_000_000_000L;
 
@@ -66,7 +70,7 @@ public final class Drills {
      * @param event the history event for the drill
      */
     private record Pending(
-            long requestId, DrillRequest request, Optional<Node> node, String runId, DecisionRecorded event) {}
+            Responder responder, DrillRequest request, Optional<Node> node, String runId, DecisionRecorded event) {}
 
     public Drills(LoopContext context, Promotions promotions, Health health) {
         this.context = context;
@@ -74,104 +78,80 @@ public final class Drills {
         this.health = health;
     }
 
-    public void onRequest(long requestId, DrillRequest request) {
-        Optional<Result.Refused> refusal = refusal(request);
-        if (refusal.isPresent()) {
-            context.emit(new Effect.Answer(requestId, refusal.get()));
-            return;
+    public void onRequest(Responder responder, DrillRequest request) {
+        if (current.isPresent()) {
+            throw new RefusedException(
+                    RefusalCode.OPERATION_IN_PROGRESS, "another drill is in progress; wait until it has finished");
         }
-        Pending pending = pending(requestId, request);
+        Optional<Node> node = request.fault().target() == DrillFault.Target.NODE
+                ? new NodeNames(context).resolve(request.target())
+                : Optional.empty();
+        Optional<Shard> shard = targetShard(request, node);
+        checkHealthy(shard);
+        if (request.fault() == DrillFault.SWITCHOVER) {
+            promotions.refusal(switchover(request)).ifPresent(refusal -> {
+                throw new RefusedException(refusal.code(), refusal.text());
+            });
+        }
+        String runId = node.map(context::observed)
+                .flatMap(ObservedNode::reportedState)
+                .map(ReportedNodeState::runId)
+                .orElse("");
+        String text = "A drill was requested: " + describe(request, node, shard) + ".";
+        DecisionRecorded event = new DecisionRecorded(
+                shard.map(Shard::id).orElse(""), CODE, text, context.now().epochMillis());
+        Pending pending = new Pending(responder, request, node, runId, event);
         current = Optional.of(pending);
-        if (pending.node().isPresent()) {
+        if (node.isPresent()) {
             sendCommand(pending, true);
         } else {
             onValidated(pending);
         }
     }
 
-    private Optional<Result.Refused> refusal(DrillRequest request) {
-        if (current.isPresent()) {
-            return refused(
-                    RefusalCode.OPERATION_IN_PROGRESS, "another drill is in progress; wait until it has finished");
-        }
-        return unknownTarget(request)
-                .or(() -> context.state().map().isStandalone() ? groupRefusal(request) : notHealthy())
-                .or(() -> switchoverRefusal(request));
-    }
-
-    private Optional<Result.Refused> unknownTarget(DrillRequest request) {
+    /** Returns the shard of the target; empty if the fault targets the leader. */
+    private Optional<Shard> targetShard(DrillRequest request, Optional<Node> node) {
+        SlotMap map = context.state().map();
+        String target = request.target();
         return switch (request.fault().target()) {
             case LEADER -> Optional.empty();
             case SHARD ->
-                context.state().map().shard(request.target()).isPresent()
-                        ? Optional.empty()
-                        : refused(
-                                RefusalCode.UNKNOWN_SHARD, context.state().map().unknownShardMessage(request.target()));
+                Optional.of(map.shard(target)
+                        .orElseThrow(() ->
+                                new RefusedException(RefusalCode.UNKNOWN_SHARD, map.unknownShardMessage(target))));
             case NODE ->
-                node(request)
-                                .flatMap(node -> context.state().map().shardOf(node.id()))
-                                .isPresent()
-                        ? Optional.empty()
-                        : refused(
+                Optional.of(node.map(Node::id)
+                        .flatMap(map::shardOf)
+                        .orElseThrow(() -> new RefusedException(
                                 RefusalCode.UNKNOWN_NODE,
-                                "'" + request.target() + "' is not the agent name or node ID of a node in any "
-                                        + ShardNames.noun(context.state().map()));
+                                "'" + target + "' is not the agent name or node ID of a node in any "
+                                        + ShardNames.noun(map))));
         };
     }
 
-    private Optional<Result.Refused> notHealthy() {
-        return health.firstProblem()
-                .flatMap(reason -> refused(
-                        RefusalCode.CLUSTER_NOT_HEALTHY, "drills run only in a healthy cluster, but " + reason));
-    }
-
-    /** Checks the group of the target. A fault of the leader affects all managed groups. */
-    private Optional<Result.Refused> groupRefusal(DrillRequest request) {
+    /** Checks the cluster, or the group of the target. A fault of the leader affects all managed groups. */
+    private void checkHealthy(Optional<Shard> target) {
         SlotMap map = context.state().map();
-        List<Shard> affected = switch (request.fault().target()) {
-            case LEADER -> List.copyOf(map.shards());
-            case SHARD -> map.shard(request.target()).stream().toList();
-            case NODE ->
-                node(request).flatMap(node -> map.shardOf(node.id())).stream().toList();
-        };
-        List<Shard> managed = affected.stream().filter(context::isManaging).toList();
-        return managed.isEmpty()
-                ? refused(RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, affected.get(0), "run drills"))
-                : health.firstProblem(managed)
-                        .flatMap(reason -> refused(
-                                RefusalCode.CLUSTER_NOT_HEALTHY, "drills run only in healthy groups, but " + reason));
+        Optional<String> problem;
+        if (map.isStandalone()) {
+            List<Shard> affected = target.map(List::of).orElseGet(() -> List.copyOf(map.shards()));
+            List<Shard> managed = affected.stream().filter(context::isManaging).toList();
+            if (managed.isEmpty()) {
+                NotManaging.check(context, affected.getFirst(), "run drills");
+            }
+            problem = health.firstProblem(managed).map(reason -> "healthy groups, but " + reason);
+        } else {
+            problem = health.firstProblem().map(reason -> "a healthy cluster, but " + reason);
+        }
+        if (problem.isPresent()) {
+            throw new RefusedException(RefusalCode.CLUSTER_NOT_HEALTHY, "drills run only in " + problem.get());
+        }
     }
 
-    private Optional<Result.Refused> switchoverRefusal(DrillRequest request) {
-        return request.fault() == DrillFault.SWITCHOVER ? promotions.refusal(switchover(request)) : Optional.empty();
-    }
-
-    private Optional<Node> node(DrillRequest request) {
-        return new NodeNames(context).resolve(request.target());
-    }
-
-    private Pending pending(long requestId, DrillRequest request) {
-        Optional<Node> node = request.fault().target() == DrillFault.Target.NODE ? node(request) : Optional.empty();
-        String shard = node.flatMap(n -> context.state().map().shardOf(n.id()))
-                .map(Shard::id)
-                .orElse(request.target());
-        String runId = node.map(n -> context.observed(n)
-                        .reportedState()
-                        .map(ReportedNodeState::runId)
-                        .orElse(""))
-                .orElse("");
-        String text = "A drill was requested: " + describe(request, node, shard) + ".";
-        return new Pending(
-                requestId,
-                request,
-                node,
-                runId,
-                new DecisionRecorded(shard, CODE, text, context.now().epochMillis()));
-    }
-
-    private String describe(DrillRequest request, Optional<Node> node, String shard) {
-        String name = context.state().map().shard(shard).map(ShardNames::of).orElse("");
-        String where = node.map(n -> n.agent() + ", the " + role(n) + " " + n.host() + ":" + n.port() + " of " + name)
+    private static String describe(DrillRequest request, Optional<Node> node, Optional<Shard> shard) {
+        String name = shard.map(ShardNames::of).orElse("");
+        String role = shard.map(Shard::primary).map(Node::id).equals(node.map(Node::id)) ? "primary" : "replica";
+        String where = node.map(n -> n.agent() + ", the " + role + " " + n.address() + " of " + name)
                 .orElse("");
         return switch (request.fault()) {
             case CRASH -> "the process of node " + where + ", is killed";
@@ -181,15 +161,6 @@ public final class Drills {
             case HAND_OVER -> "the leader transfers the leadership to another coordinator";
             case KILL_LEADER -> "the leader is killed";
         };
-    }
-
-    private String role(Node node) {
-        return context.state()
-                .map()
-                .shardOf(node.id())
-                .filter(shard -> shard.primary().id().equals(node.id()))
-                .map(shard -> "primary")
-                .orElse("replica");
     }
 
     private void onValidated(Pending pending) {
@@ -270,7 +241,7 @@ public final class Drills {
 
     private void answer(Pending pending, DrillResult result) {
         current = Optional.empty();
-        context.emit(new Effect.Answer(pending.requestId(), result));
+        pending.responder().answer(result);
     }
 
     public void onProposalFailed(SlotMapRecord record, String reason) {
@@ -280,9 +251,5 @@ public final class Drills {
                         RefusalCode.NOT_LEADER,
                         "the drill was not started, because it could not be recorded in the history (" + reason
                                 + "); try again"));
-    }
-
-    private static Optional<Result.Refused> refused(RefusalCode code, String text) {
-        return Optional.of(new Result.Refused(code, text));
     }
 }

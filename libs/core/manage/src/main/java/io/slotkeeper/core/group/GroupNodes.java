@@ -105,6 +105,10 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
         return reports.containsKey(id);
     }
 
+    int connectedReplicas(ObservedNode node) {
+        return reports.get(node.id()).connectedReplicas();
+    }
+
     private Stream<ReportedNodeState> states() {
         return all.stream().flatMap(node -> node.reportedState().stream());
     }

@@ -1,13 +1,11 @@
 package io.slotkeeper.core.group;
 
-import io.slotkeeper.core.adopt.SettingChanges;
-import io.slotkeeper.core.adopt.StandbyNotice;
+import io.slotkeeper.core.adopt.ManagementTexts;
 import io.slotkeeper.core.declare.Declarations;
-import io.slotkeeper.core.diagnosis.BootGuardCheck;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
-import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.Responder;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
@@ -22,29 +20,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Checks the requests to adopt and release a group, and proposes the change. {@link Groups} has the table of transitions. */
-record GroupRequests(LoopContext context, GroupRecords records, Declarations declarations) {
-    void onRequest(long id, ManagementRequest request) {
-        refuseOnFailure(id, () -> {
-            SlotMap map = context.state().map();
-            if (!map.shards().isEmpty() && !map.isStandalone()) {
-                throw new RefusedException(
-                        RefusalCode.WRONG_STATE, "these coordinators manage a cluster, which has no groups");
-            }
-            switch (request.action()) {
-                case OBSERVE ->
-                    answer(id, "Slotkeeper observes every group that it does not manage, without a request.");
-                case ADOPT -> adoptIfSettingsFit(id, request);
-                case RELEASE -> release(id, select(request, true), request.dryRun());
-            }
-        });
-    }
-
-    private void refuseOnFailure(long id, Runnable action) {
-        try {
-            action.run();
-        } catch (RefusedException refused) {
-            context.refuse(id, refused.code(), refused.getMessage());
+/** Checks one request to adopt or release a group, and proposes the change. {@link Groups} has the table of transitions. */
+record GroupRequests(LoopContext context, GroupRecords records, Declarations declarations, Responder responder) {
+    void onRequest(ManagementRequest request) {
+        SlotMap map = context.state().map();
+        if (!map.shards().isEmpty() && !map.isStandalone()) {
+            throw new RefusedException(
+                    RefusalCode.WRONG_STATE, "these coordinators manage a cluster, which has no groups");
+        }
+        switch (request.action()) {
+            case OBSERVE -> answer("Slotkeeper observes every group that it does not manage, without a request.");
+            case ADOPT -> adoptIfSettingsFit(request);
+            case RELEASE -> release(select(request, true), request.dryRun());
         }
     }
 
@@ -104,27 +91,19 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
     }
 
     /** The memory check asks the primary, so the group is selected and checked again when the answer arrives. */
-    private void adoptIfSettingsFit(long id, ManagementRequest request) {
+    private void adoptIfSettingsFit(ManagementRequest request) {
         Shard group = select(request, false);
         checkAdoptable(group);
         declarations.findMemoryRisk(
                 group,
-                risk -> refuseOnFailure(id, () -> {
-                    refuseIfAny(
-                            RefusalCode.ADOPTION_REFUSED,
-                            "group " + group.id() + " cannot be adopted: ",
-                            risk.stream().toList());
-                    adopt(
-                            id,
-                            context.state()
-                                    .map()
-                                    .shard(group.id())
-                                    .orElseThrow(() -> unpublished(Optional.of(group.id()))),
-                            request.dryRun());
+                risk -> responder.attempt(() -> {
+                    refuseAdoptionIfAny(group, risk.stream().toList());
+                    Optional<Shard> current = context.state().map().shard(group.id());
+                    adopt(current.orElseThrow(() -> unpublished(Optional.of(group.id()))), request.dryRun());
                 }));
     }
 
-    private GroupAdoptionCheck checkAdoptable(Shard group) {
+    private GroupNodes checkAdoptable(Shard group) {
         if (group.state() != ShardState.OBSERVED) {
             throw new RefusedException(
                     RefusalCode.ALREADY_IN_CHARGE,
@@ -132,31 +111,35 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
         }
         GroupNodes nodes =
                 GroupNodes.byName(context).getOrDefault(group.id(), new GroupNodes(group.id(), List.of(), Map.of()));
-        GroupAdoptionCheck check = new GroupAdoptionCheck(context.view(group), nodes);
-        refuseIfAny(RefusalCode.ADOPTION_REFUSED, "group " + group.id() + " cannot be adopted: ", check.problems());
+        refuseAdoptionIfAny(group, GroupChecks.ofAdoption(context.view(group), nodes));
         if (!nodes.isKnown()) {
             throw stillListening(nodes);
         }
-        return check;
+        return nodes;
     }
 
-    private void adopt(long id, Shard group, boolean dryRun) {
-        GroupNodes nodes = checkAdoptable(group).nodes();
+    private static void refuseAdoptionIfAny(Shard group, List<String> problems) {
+        if (!problems.isEmpty()) {
+            throw new RefusedException(
+                    RefusalCode.ADOPTION_REFUSED,
+                    "group " + group.id() + " cannot be adopted: " + String.join("; and ", problems));
+        }
+    }
+
+    private void adopt(Shard group, boolean dryRun) {
+        GroupNodes nodes = checkAdoptable(group);
         String roles = GroupRecords.describe(group)
-                + StandbyNotice.of(context, List.of(group))
+                + ManagementTexts.standbys(context, List.of(group))
                 + (context.state().declared().ofGroup(group.id()).values().isEmpty()
                         ? ""
                         : " The managed users, settings and functions apply to it too.")
-                + SettingChanges.ofAdoption(nodes.all())
-                + BootGuardCheck.describeChanges(nodes.all());
+                + ManagementTexts.adoption(nodes.all());
         String sentinels = String.join(", ", nodes.sentinels());
         if (dryRun) {
-            answer(
-                    id,
-                    "Slotkeeper would manage group " + group.id() + ", with " + roles
-                            + (sentinels.isEmpty()
-                                    ? ""
-                                    : " The group must first be removed from the Sentinels " + sentinels + "."));
+            answer("Slotkeeper would manage group " + group.id() + ", with " + roles
+                    + (sentinels.isEmpty()
+                            ? ""
+                            : " The group must first be removed from the Sentinels " + sentinels + "."));
             return;
         }
         if (!sentinels.isEmpty()) {
@@ -167,7 +150,7 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
                             + nodes.sentinels().get(0) + "`, or stop them");
         }
         beginGenerationIfNeeded(group);
-        propose(id, records.adoption(group, "Slotkeeper now manages group " + group.id() + ", with " + roles));
+        propose(records.adoption(group, "Slotkeeper now manages group " + group.id() + ", with " + roles));
     }
 
     /** The agents may have obeyed other coordinators, with higher terms and epochs than these have. */
@@ -185,9 +168,8 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
         }
     }
 
-    private void release(long id, Shard group, boolean dryRun) {
-        if (context.state().operations().all().stream()
-                .anyMatch(each -> each.isLive() && each.plan().shard().equals(group.id()))) {
+    private void release(Shard group, boolean dryRun) {
+        if (context.state().operations().of(group.id()).hasLive()) {
             throw new RefusedException(
                     RefusalCode.OPERATION_IN_PROGRESS,
                     "an operation on group " + group.id() + " is running; wait for it to finish, or abort it");
@@ -199,7 +181,6 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
             String text =
                     " removed from the map, because none of its agents sends heartbeats. Its servers are not changed, unless their agents return: then they are released.";
             answerOrPropose(
-                    id,
                     dryRun,
                     "Group " + group.id() + " would be" + text,
                     records.removal(group, "Group " + group.id() + " is" + text));
@@ -215,48 +196,43 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
                     RefusalCode.OPERATION_IN_PROGRESS,
                     "group " + group.id() + " is " + group.state().label() + "; wait until it is active");
         }
-        refuseIfAny(
-                RefusalCode.CLUSTER_NOT_HEALTHY,
-                "group " + group.id() + " cannot be released: ",
-                GroupReleaseCheck.problems(view));
+        List<String> problems = GroupChecks.ofRelease(view);
+        if (!problems.isEmpty()) {
+            throw new RefusedException(
+                    RefusalCode.CLUSTER_NOT_HEALTHY,
+                    "group " + group.id() + " cannot be released: " + String.join("; and ", problems));
+        }
         answerOrPropose(
-                id,
                 dryRun,
                 "The nodes of group " + group.id()
                         + " would get their previous settings back, and Slotkeeper would no longer fail it over."
-                        + SettingChanges.ofRelease(view.nodes().toList(), context.management()),
+                        + ManagementTexts.restoredSettings(view.nodes().toList(), context.management()),
                 records.change(
                         group.withState(ShardState.RELEASING),
                         "RELEASE_REQUESTED",
                         "The nodes of group " + group.id() + " are getting their previous settings back."));
     }
 
-    private static void refuseIfAny(RefusalCode code, String subject, List<String> problems) {
-        if (!problems.isEmpty()) {
-            throw new RefusedException(code, subject + String.join("; and ", problems));
-        }
-    }
-
-    private void answerOrPropose(long id, boolean dryRun, String prediction, GroupChanged record) {
+    private void answerOrPropose(boolean dryRun, String prediction, GroupChanged record) {
         if (dryRun) {
-            answer(id, prediction);
+            answer(prediction);
         } else {
-            propose(id, record);
+            propose(record);
         }
     }
 
-    private void propose(long id, GroupChanged record) {
+    private void propose(GroupChanged record) {
         context.proposeFor(
-                id,
+                responder.requestId(),
                 record,
                 outcome -> outcome.rejection()
                         .ifPresentOrElse(
-                                rejection -> context.refuse(
-                                        id, RefusalCode.OPERATION_IN_PROGRESS, rejection.text() + "; try again"),
-                                () -> answer(id, record.reason().text())));
+                                rejection -> responder.refuse(
+                                        RefusalCode.OPERATION_IN_PROGRESS, rejection.text() + "; try again"),
+                                () -> answer(record.reason().text())));
     }
 
-    private void answer(long id, String text) {
-        context.emit(new Effect.Answer(id, new ManagementResult.Accepted(text)));
+    private void answer(String text) {
+        responder.answer(new ManagementResult.Accepted(text));
     }
 }

@@ -6,6 +6,7 @@ import io.slotkeeper.core.diagnosis.BootGuardCheck;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.Responder;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -28,25 +29,25 @@ import java.util.SortedMap;
  * (none)      the nodes are in use, and one of them is clearly the primary         OBSERVED
  * FORMING     the replicas have synced                                             ACTIVE
  * OBSERVED    the nodes or their roles have changed                                OBSERVED
- * OBSERVED    adopt; see {@link GroupAdoptionCheck}                                ACTIVE
+ * OBSERVED    adopt; see {@link GroupChecks#ofAdoption}                            ACTIVE
  * OBSERVED    an agent has missed its release; its node is released now            OBSERVED
  * ACTIVE      release                                                              RELEASING
  * ACTIVE      its agents obey other coordinators; the nodes are not touched        OBSERVED
  * RELEASING   every agent has released its node                                    OBSERVED
- * RELEASING   a node has failed or restarted; see {@link GroupReleaseCheck}        ACTIVE
+ * RELEASING   a node has failed or restarted; see {@link GroupChecks#ofRelease}    ACTIVE
  * any         release, while all its agents are lost                               (none)
  * </pre>
  */
 public final class Groups {
     private final LoopContext context;
     private final GroupRecords records;
-    private final GroupRequests requests;
+    private final Declarations declarations;
     private final Map<String, ClusterRelease> releases = new HashMap<>();
 
     public Groups(LoopContext context, Declarations declarations) {
         this.context = context;
         this.records = new GroupRecords(context);
-        this.requests = new GroupRequests(context, records, declarations);
+        this.declarations = declarations;
     }
 
     /** Returns whether a request is about groups, and not about a cluster. */
@@ -63,8 +64,8 @@ public final class Groups {
                                 .equals(List.of(true)));
     }
 
-    public void onRequest(long requestId, ManagementRequest request) {
-        requests.onRequest(requestId, request);
+    public void onRequest(Responder responder, ManagementRequest request) {
+        new GroupRequests(context, records, declarations, responder).onRequest(request);
     }
 
     public void tick() {
@@ -115,10 +116,10 @@ public final class Groups {
     /** A new generation affects all groups, so once there are any, only the operator's adoption begins one. */
     private void form(Shard group) {
         if (!context.isSuperseded(group)) {
-            context.propose(records.change(
+            change(
                     group,
                     "FORMATION_PLANNED",
-                    "Group " + group.id() + " is formed from " + GroupRecords.describe(group)));
+                    "Group " + group.id() + " is formed from " + GroupRecords.describe(group));
         } else if (context.state().map().shards().isEmpty()) {
             context.beginGeneration();
         } else {
@@ -142,19 +143,19 @@ public final class Groups {
     }
 
     private void observe(Shard group) {
-        context.propose(records.change(
+        change(
                 group,
                 "OBSERVED",
-                "Group " + group.id() + " runs without Slotkeeper, with " + GroupRecords.describe(group)));
+                "Group " + group.id() + " runs without Slotkeeper, with " + GroupRecords.describe(group));
     }
 
     private void yieldToOtherCoordinators(Shard group) {
         if (context.state().election(group.id()).isEmpty()) {
-            context.propose(records.change(
+            change(
                     group.withState(ShardState.OBSERVED),
                     "SUPERSEDED",
                     "Other coordinators have taken over the nodes, so these only observe group " + group.id()
-                            + ". Stop them, or take the group back with `slotkeeper adopt`."));
+                            + ". Stop them, or take the group back with `slotkeeper adopt`.");
         }
     }
 
@@ -167,7 +168,7 @@ public final class Groups {
         if (view.anyNode(Groups::isStillManaged)
                 && !context.isSuperseded(group)
                 && records.wasReleased(group)
-                && GroupReleaseCheck.problems(view).isEmpty()) {
+                && GroupChecks.ofRelease(view).isEmpty()) {
             releaseOf(group).advance();
         }
     }
@@ -192,20 +193,23 @@ public final class Groups {
             return;
         }
 
-        Optional<String> risk = GroupReleaseCheck.problems(view).stream().findFirst();
+        Optional<String> risk = GroupChecks.ofRelease(view).stream().findFirst();
         if (risk.isPresent()) {
-            context.propose(records.change(
+            change(
                     group.withState(ShardState.ACTIVE),
                     "RELEASE_ABORTED",
                     "The release is aborted: " + risk.get() + ". Slotkeeper manages group " + group.id()
-                            + " again; repeat `slotkeeper release` once it is healthy."));
+                            + " again; repeat `slotkeeper release` once it is healthy.");
         } else if (releaseOf(group).advance()) {
-            context.propose(
-                    records.change(
-                            group.withState(ShardState.OBSERVED),
-                            "RELEASED",
-                            "Group " + group.id()
-                                    + " is released, and its nodes have their previous settings. Slotkeeper no longer fails it over."));
+            change(
+                    group.withState(ShardState.OBSERVED),
+                    "RELEASED",
+                    "Group " + group.id()
+                            + " is released, and its nodes have their previous settings. Slotkeeper no longer fails it over.");
         }
+    }
+
+    private void change(Shard group, String code, String text) {
+        context.propose(records.change(group, code, text));
     }
 }

@@ -12,12 +12,7 @@ import io.slotkeeper.core.raftlog.DrainEnded;
  * Ends the drain of a node once it has restarted and is either the primary or a replica in sync. The node is then
  * eligible for promotion again.
  */
-public final class Drains {
-    private final LoopContext context;
-
-    public Drains(LoopContext context) {
-        this.context = context;
-    }
+public record Drains(LoopContext context) {
 
     public void reconcile(Shard shard) {
         if (context.state().maintenance().drained().isEmpty()) {

@@ -6,12 +6,13 @@ import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardAnalyzer;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.failover.Promotions;
-import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.Responder;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.membership.RetiredNodes;
 import io.slotkeeper.core.observation.NodeNames;
 import io.slotkeeper.core.observation.NotManaging;
@@ -26,7 +27,6 @@ import io.slotkeeper.core.raftlog.MaintenancePaused;
 import io.slotkeeper.core.raftlog.NodeDrained;
 import io.slotkeeper.core.raftlog.ProposalSubject;
 import io.slotkeeper.core.raftlog.ShardReassigned;
-import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.repair.LostShards;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
@@ -40,7 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Carries out {@link MaintenanceRequest}s. Each request is validated, committed to the Raft log, and answered when its
+ * Carries out one {@link MaintenanceRequest}. It is validated, committed to the Raft log, and answered when its
  * record is applied.
  *
  * <pre>
@@ -56,54 +56,30 @@ import java.util.Set;
  * RecordPresence   commit the history event, if it is news
  * </pre>
  */
-public final class MaintenanceRequests {
+public record MaintenanceRequests(
+        LoopContext context, Promotions promotions, LostShards lostShards, Responder responder) {
     private static final Set<AnalysisCode> KEYS_LOST =
             Set.of(AnalysisCode.PRIMARY_RESTARTED_EMPTY, AnalysisCode.COPY_WITHHELD);
 
-    private final LoopContext context;
-    private final Promotions promotions;
-    private final LostShards lostShards;
-
-    public MaintenanceRequests(LoopContext context, Promotions promotions, LostShards lostShards) {
-        this.lostShards = lostShards;
-        this.context = context;
-        this.promotions = promotions;
-    }
-
-    public void onRequest(long id, MaintenanceRequest request) {
-        if (request instanceof MaintenanceRequest.Pause pause) {
-            pause(id, pause);
-        } else if (request instanceof MaintenanceRequest.Resume resume) {
-            resume(id, resume.shard());
-        } else if (request instanceof MaintenanceRequest.Drain drain) {
-            find(id, drain.node())
-                    .filter(node -> checkManaged(id, context.state().map().shardOf(node.id()), "drain its nodes"))
-                    .ifPresent(node -> drain(id, node, drain));
-        } else if (request instanceof MaintenanceRequest.ExclusiveDrain exclusive) {
-            find(id, exclusive.node())
-                    .filter(node -> checkNoneDrained(id, node))
-                    .ifPresent(node -> onRequest(id, exclusive.drain()));
-        } else if (request instanceof MaintenanceRequest.Undrain undrain) {
-            find(id, undrain.node()).ifPresent(node -> undrain(id, node));
-        } else if (request instanceof MaintenanceRequest.Reassign reassign) {
-            reassign(id, reassign);
-        } else if (request instanceof MaintenanceRequest.ReportBackup report) {
-            recordBackup(id, report);
-        } else if (request instanceof MaintenanceRequest.RecordCaller caller) {
-            commit(
-                    id,
-                    new DecisionRecorded(
-                            caller.shard(),
-                            "REQUESTED_BY",
-                            caller.text(),
-                            context.now().epochMillis()),
-                    () -> answerDone(id, caller.shard(), Optional.empty(), 0, caller.text()));
-        } else if (request instanceof MaintenanceRequest.RecordPresence presence) {
-            recordPresence(id, presence);
+    public void onRequest(MaintenanceRequest request) {
+        switch (request) {
+            case MaintenanceRequest.Pause pause -> pause(pause);
+            case MaintenanceRequest.Resume resume -> resume(resume.shard());
+            case MaintenanceRequest.Drain drain -> drain(find(drain.node()), drain);
+            case MaintenanceRequest.ExclusiveDrain exclusive ->
+                drain(requireNoneDrained(find(exclusive.node())), exclusive.drain());
+            case MaintenanceRequest.Undrain undrain -> undrain(find(undrain.node()));
+            case MaintenanceRequest.Reassign reassign -> reassign(reassign);
+            case MaintenanceRequest.ReportBackup report -> recordBackup(report);
+            case MaintenanceRequest.RecordCaller(String shard, String text) ->
+                responder.commit(
+                        new DecisionRecorded(shard, "REQUESTED_BY", text, nowMillis()), () -> done(shard, text));
+            case MaintenanceRequest.RecordPresence presence -> recordPresence(presence);
+            default -> throw new IllegalArgumentException(request + " has its own handler");
         }
     }
 
-    private void recordPresence(long id, MaintenanceRequest.RecordPresence presence) {
+    private void recordPresence(MaintenanceRequest.RecordPresence presence) {
         String subject = "Coordinator " + presence.coordinator() + " is ";
         boolean recordedAsLost = context.state().history().stream()
                 .filter(entry ->
@@ -115,24 +91,22 @@ public final class MaintenanceRequests {
                 + (presence.present()
                         ? "back."
                         : "unreachable. Start it again, because failovers need a quorum of the coordinators.");
-        Runnable answer = () -> answerDone(id, "", Optional.empty(), 0, text);
+        Runnable answer = () -> done("", text);
         if (presence.present() == recordedAsLost) {
             String code = presence.present() ? "COORDINATOR_BACK" : "COORDINATOR_LOST";
-            commit(id, new DecisionRecorded("", code, text, context.now().epochMillis()), answer);
+            responder.commit(new DecisionRecorded("", code, text, nowMillis()), answer);
         } else {
             answer.run();
         }
     }
 
-    private void recordBackup(long id, MaintenanceRequest.ReportBackup report) {
+    private void recordBackup(MaintenanceRequest.ReportBackup report) {
         if (report.group().equals(Maintenance.CLUSTER) == context.state().map().isStandalone()) {
-            context.refuse(id, RefusalCode.UNKNOWN_SHARD, "a backup names its group, unless it is of a cluster");
-            return;
+            throw new RefusedException(
+                    RefusalCode.UNKNOWN_SHARD, "a backup names its group, unless it is of a cluster");
         }
-        if (!checkShardExists(id, report.group())) {
-            return;
-        }
-        long now = context.now().epochMillis();
+        checkShardExists(report.group());
+        long now = nowMillis();
         String subject = "A backup" + (report.group().isEmpty() ? "" : " of group " + report.group());
         BackupReported record = switch (report.outcome()) {
             case GOOD -> new BackupReported(report.group(), Math.max(1, now - report.ageMillis()), "", "", now);
@@ -143,183 +117,173 @@ public final class MaintenanceRequests {
                 new BackupReported(
                         report.group(), 0, "BACKUP_FAILED", (subject + " has failed. " + report.text()).strip(), now);
         };
-        commit(id, record, () -> answerDone(id, report.group(), Optional.empty(), 0, "The backup is recorded."));
+        responder.commit(record, () -> done(report.group(), "The backup is recorded."));
     }
 
-    private void reassign(long id, MaintenanceRequest.Reassign request) {
-        if (context.state().map().isStandalone()) {
-            context.refuse(
-                    id, RefusalCode.NO_SLOTS, "groups run without cluster mode, so they have no slots to reassign");
-            return;
+    private void reassign(MaintenanceRequest.Reassign request) {
+        SlotMap map = context.state().map();
+        String id = request.shard();
+        if (map.isStandalone()) {
+            throw new RefusedException(
+                    RefusalCode.NO_SLOTS, "groups run without cluster mode, so they have no slots to reassign");
         }
-        Optional<Shard> shard = context.state().map().shard(request.shard());
-        if (shard.isEmpty()) {
-            context.refuse(id, RefusalCode.UNKNOWN_SHARD, context.state().map().unknownShardMessage(request.shard()));
-            return;
-        }
-        if (!context.isManaging()) {
-            context.refuse(id, RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, "reassign slots"));
-            return;
-        }
-        try {
-            ShardReassigned record = lostShards.reassignment(shard.get());
-            String slots = shard.get().slots().size() + " slots of shard " + request.shard() + " go to "
-                    + String.join(", ", record.targets().keySet()) + ", without their keys";
-            if (request.dryRun()) {
-                answerDone(id, request.shard(), Optional.empty(), 0, "The " + slots + ". Nothing was changed.");
-            } else {
-                commit(
-                        id,
-                        record,
-                        () -> answerDone(
-                                id,
-                                request.shard(),
-                                Optional.empty(),
-                                0,
-                                "The " + slots + ". Those keys are lost. `slotkeeper remove-shard " + request.shard()
-                                        + "` removes the empty shard. To restore the number of shards, run `slotkeeper add-shard` with new nodes after that."));
-            }
-        } catch (RefusedException e) {
-            context.refuse(id, e.code(), e.getMessage());
+        Shard shard = map.shard(id).orElseThrow(() -> unknownShard(id));
+        NotManaging.check(context, "reassign slots");
+        ShardReassigned record = lostShards.reassignment(shard);
+        String text = "The " + shard.slots().size() + " slots of shard " + id + " go to "
+                + String.join(", ", record.targets().keySet()) + ", without their keys. ";
+        if (request.dryRun()) {
+            done(id, text + "Nothing was changed.");
+        } else {
+            String advice = "Those keys are lost. `slotkeeper remove-shard " + id
+                    + "` removes the empty shard. To restore the number of shards, run `slotkeeper add-shard` with new nodes after that.";
+            responder.commit(record, () -> done(id, text + advice));
         }
     }
 
-    private void pause(long id, MaintenanceRequest.Pause pause) {
-        if (checkShardExists(id, pause.shard())
-                && checkManaged(id, context.state().map().shard(pause.shard()), "pause its failovers")) {
-            String text = "Automatic failovers and repairs of " + name(pause.shard()) + " are paused.";
-            commit(
-                    id,
-                    new MaintenancePaused(
-                            pause.shard(),
-                            pause.forMillis(),
-                            pause.reason(),
-                            context.now().epochMillis()),
-                    () -> answerDone(id, pause.shard(), Optional.empty(), pause.forMillis(), text));
-        }
+    private void pause(MaintenanceRequest.Pause pause) {
+        String shard = pause.shard();
+        checkShardExists(shard);
+        context.state().map().shard(shard).ifPresent(known -> checkManaged(known, "pause its failovers"));
+        String text = "Automatic failovers and repairs of " + name(shard) + " are paused.";
+        responder.commit(
+                new MaintenancePaused(shard, pause.forMillis(), pause.reason(), nowMillis()),
+                () -> responder.answer(new MaintenanceResult.Done(shard, Optional.empty(), pause.forMillis(), text)));
     }
 
-    private void resume(long id, String shard) {
-        if (!checkShardExists(id, shard)) {
-            return;
-        }
+    private void resume(String shard) {
+        checkShardExists(shard);
         if (!context.state().maintenance().pauses().containsKey(shard)) {
             String other = context.state().maintenance().isPaused(shard)
                     ? " alone; the "
                             + (context.state().map().isStandalone() ? "pause of all groups" : "cluster-wide pause")
                             + " is still in effect"
                     : "";
-            answerDone(id, shard, Optional.empty(), 0, "There was no pause of " + name(shard) + other + ".");
+            done(shard, "There was no pause of " + name(shard) + other + ".");
             return;
         }
-        commit(
-                id,
-                new MaintenanceEnded(shard, "RESUMED", context.now().epochMillis()),
-                () -> answerDone(
-                        id, shard, Optional.empty(), 0, "The maintenance pause of " + name(shard) + " has ended."));
+        responder.commit(
+                new MaintenanceEnded(shard, "RESUMED", nowMillis()),
+                () -> done(shard, "The maintenance pause of " + name(shard) + " has ended."));
     }
 
-    private boolean checkShardExists(long id, String shard) {
-        boolean known = shard.equals(Maintenance.CLUSTER)
-                || context.state().map().shard(shard).isPresent();
-        if (!known) {
-            context.refuse(id, RefusalCode.UNKNOWN_SHARD, context.state().map().unknownShardMessage(shard));
+    private void checkShardExists(String shard) {
+        if (!shard.equals(Maintenance.CLUSTER)
+                && context.state().map().shard(shard).isEmpty()) {
+            throw unknownShard(shard);
         }
-        return known;
     }
 
-    /** Refuses a request about a group that is only observed, and returns whether the request may proceed. */
-    private boolean checkManaged(long id, Optional<Shard> shard, String action) {
-        Optional<Shard> unmanaged = shard.filter(group -> !group.state().isManaged());
-        unmanaged.ifPresent(
-                group -> context.refuse(id, RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, group, action)));
-        return unmanaged.isEmpty();
+    private RefusedException unknownShard(String shard) {
+        return new RefusedException(
+                RefusalCode.UNKNOWN_SHARD, context.state().map().unknownShardMessage(shard));
+    }
+
+    /** Refuses a request about a group that is only observed. */
+    private void checkManaged(Shard shard, String action) {
+        if (!shard.state().isManaged()) {
+            NotManaging.check(context, shard, action);
+        }
+    }
+
+    private Node find(String name) {
+        NodeNames names = new NodeNames(context);
+        return names.resolve(name).orElseThrow(() -> names.unknownNode(name));
+    }
+
+    /** Refuses the request if a node of this node's shard is drained or being drained. */
+    private Node requireNoneDrained(Node node) {
+        for (Node member : context.state().map().shardOf(node.id()).stream()
+                .flatMap(Shard::nodes)
+                .toList()) {
+            if (isDrained(member) || context.isProposing(drained(member, "").subject())) {
+                throw new RefusedException(
+                        RefusalCode.NODE_DRAINED, member.label() + " is already drained; wait until it has restarted");
+            }
+        }
+        return node;
+    }
+
+    private boolean isDrained(Node node) {
+        return context.state().maintenance().drained().containsKey(node.id());
     }
 
     private String name(String shard) {
-        return shard.equals(Maintenance.CLUSTER) ? "all " + noun() + "s" : noun() + " " + shard;
+        return ShardNames.ofPause(context.state().map(), shard);
     }
 
     private String noun() {
         return ShardNames.noun(context.state().map());
     }
 
-    private Optional<Node> find(long id, String name) {
-        NodeNames names = new NodeNames(context);
-        Optional<Node> node = names.resolve(name);
-        if (node.isEmpty()) {
-            RefusedException unknown = names.unknownNode(name);
-            context.refuse(id, unknown.code(), unknown.getMessage());
-        }
-        return node;
-    }
-
-    /** Refuses the request if a node of this node's shard is drained or being drained, and returns whether none is. */
-    private boolean checkNoneDrained(long id, Node node) {
-        Optional<Node> drained = context.state().map().shardOf(node.id()).stream()
-                .flatMap(shard -> context.view(shard).nodes())
-                .filter(member -> context.state().maintenance().drained().containsKey(member.id())
-                        || context.isProposing(drained(member.node(), "").subject()))
-                .map(ObservedNode::node)
-                .findFirst();
-        drained.ifPresent(member -> context.refuse(
-                id, RefusalCode.NODE_DRAINED, name(member) + " is already drained; wait until it has restarted"));
-        return drained.isEmpty();
-    }
-
-    private void drain(long id, Node node, MaintenanceRequest.Drain request) {
+    private void drain(Node node, MaintenanceRequest.Drain request) {
         Optional<Shard> shard = context.state().map().shardOf(node.id());
+        shard.ifPresent(known -> checkManaged(known, "drain its nodes"));
         String runId = context.observed(node).runId();
         if (shard.isEmpty() && node.isStandalone() && RetiredNodes.keepsItsKeys(context.observed(node))) {
-            context.refuse(
-                    id,
+            throw new RefusedException(
                     RefusalCode.NOT_IN_CHARGE,
-                    name(node) + " is a primary with keys outside every managed group, so no replica would take over;"
+                    node.label() + " is a primary with keys outside every managed group, so no replica would take over;"
                             + " see `slotkeeper status`");
         } else if (shard.isEmpty()) {
-            answerDone(id, "", Optional.of(node), 0, name(node) + " is in no " + noun() + ": it is safe to stop.");
+            done("", node, node.label() + " is in no " + noun() + ": it is safe to stop.");
         } else if (shard.get().state() != ShardState.ACTIVE) {
-            context.refuse(
-                    id,
+            throw new RefusedException(
                     RefusalCode.OPERATION_IN_PROGRESS,
                     ShardNames.of(shard.get()) + " is " + shard.get().state().label()
                             + "; wait until it is active again");
         } else if (runId.isEmpty()) {
-            context.refuse(
-                    id,
+            throw new RefusedException(
                     RefusalCode.REPLICA_DOWN,
-                    "the agent of " + name(node)
+                    "the agent of " + node.label()
                             + " has not reported the node, so its restart could not be detected; start the agent");
         } else if (shard.get().primary().id().equals(node.id())) {
-            drainPrimary(id, shard.get(), node, runId, request);
+            drainPrimary(shard.get(), node, runId, request);
         } else {
-            drainReplica(id, context.view(shard.get()), node, runId, request.dryRun());
+            drainReplica(context.view(shard.get()), node, runId, request.dryRun());
         }
     }
 
-    private void drainReplica(long id, ShardView view, Node node, String runId, boolean dryRun) {
-        Optional<RefusedException> stopRefusal = stopRefusal(node);
-        if (stopRefusal.isPresent()) {
-            context.refuse(id, stopRefusal.get().code(), stopRefusal.get().getMessage());
-            return;
-        }
+    private void drainReplica(ShardView view, Node node, String runId, boolean dryRun) {
+        checkSafeToStop(node);
         String shard = view.shard().id();
-        String text = name(node) + " is a replica of " + shard + ": it is safe to stop." + costOfStop(view, node);
-        if (dryRun || context.state().maintenance().drained().containsKey(node.id())) {
-            answerDone(id, shard, Optional.of(node), 0, text);
+        String text = node.label() + " is a replica of " + shard + ": it is safe to stop." + costOfStop(view, node);
+        if (dryRun || isDrained(node)) {
+            done(shard, node, text);
             return;
         }
         // Check again after the commit: until the record is applied, the node can still be elected as the next primary.
-        commit(
-                id,
-                drained(node, runId),
-                () -> stopRefusal(node)
-                        .ifPresentOrElse(
-                                lateRefusal -> {
-                                    undo(node, "The drain was cancelled: " + lateRefusal.getMessage());
-                                    context.refuse(id, lateRefusal.code(), lateRefusal.getMessage());
-                                },
-                                () -> answerDone(id, shard, Optional.of(node), 0, text)));
+        responder.commit(drained(node, runId), () -> {
+            try {
+                checkSafeToStop(node);
+            } catch (RefusedException refused) {
+                undo(node, "The drain was cancelled: " + refused.getMessage());
+                throw refused;
+            }
+            done(shard, node, text);
+        });
+    }
+
+    private void checkSafeToStop(Node replica) {
+        Shard shard = context.state().map().shardOf(replica.id()).orElse(null);
+        if (shard == null) {
+            return;
+        }
+        if (shard.state() != ShardState.ACTIVE
+                || shard.primary().id().equals(replica.id())
+                || context.isProposing(ProposalSubject.shard(shard.id()))) {
+            throw new RefusedException(
+                    RefusalCode.OPERATION_IN_PROGRESS,
+                    "a change to " + ShardNames.of(shard) + " is in progress; try again");
+        }
+        ShardView view = context.view(shard);
+        boolean answers = view.primary().isUpAs(NodeRole.PRIMARY);
+        if (!answers || ShardAnalyzer.analyze(view).stream().map(Finding::code).anyMatch(KEYS_LOST::contains)) {
+            throw new RefusedException(
+                    RefusalCode.PRIMARY_DOWN,
+                    "primary " + view.primary().name() + (answers ? " may have lost keys" : " does not answer")
+                            + ", so " + replica.label() + " may be needed; wait until the " + noun() + " is healthy");
+        }
     }
 
     /** Returns a sentence about what the shard cannot do without the replica, after a space; or an empty string. */
@@ -334,48 +298,24 @@ public final class MaintenanceRequests {
                 + (others.isEmpty() && view.checkpoint().isPresent() ? ", and no write can be confirmed." : ".");
     }
 
-    /** Returns why the replica is not safe to stop now; empty if it is. */
-    private Optional<RefusedException> stopRefusal(Node replica) {
-        return context.state().map().shardOf(replica.id()).flatMap(shard -> {
-            ShardView view = context.view(shard);
-            if (shard.state() != ShardState.ACTIVE
-                    || shard.primary().id().equals(replica.id())
-                    || context.isProposing(ProposalSubject.shard(shard.id()))) {
-                return Optional.of(new RefusedException(
-                        RefusalCode.OPERATION_IN_PROGRESS,
-                        "a change to " + ShardNames.of(shard) + " is in progress; try again"));
-            }
-            boolean answers = view.primary().isUpAs(NodeRole.PRIMARY);
-            if (answers
-                    && ShardAnalyzer.analyze(view).stream().map(Finding::code).noneMatch(KEYS_LOST::contains)) {
-                return Optional.empty();
-            }
-            return Optional.of(new RefusedException(
-                    RefusalCode.PRIMARY_DOWN,
-                    "primary " + view.primary().name() + (answers ? " may have lost keys" : " does not answer")
-                            + ", so " + name(replica) + " may be needed; wait until the " + noun() + " is healthy"));
-        });
-    }
-
-    private void drainPrimary(long id, Shard shard, Node node, String runId, MaintenanceRequest.Drain request) {
+    private void drainPrimary(Shard shard, Node node, String runId, MaintenanceRequest.Drain request) {
         PromotionRequest switchover =
                 new PromotionRequest(ElectionKind.SWITCHOVER, shard.id(), Optional.empty(), request.timeoutMillis());
         Optional<Result.Refused> refusal = promotions.refusal(switchover);
         if (refusal.isPresent()) {
             boolean noCandidate = refusal.get().code() == RefusalCode.NO_ELIGIBLE_REPLICA;
-            context.refuse(id, refusal.get().code(), refusal.get().text() + (noCandidate ? standbyAdvice(shard) : ""));
-            return;
+            throw new RefusedException(
+                    refusal.get().code(), refusal.get().text() + (noCandidate ? standbyAdvice(shard) : ""));
         }
         if (request.dryRun()) {
-            String text = name(node) + " is the primary of " + shard.id()
+            String text = node.label() + " is the primary of " + shard.id()
                     + ". A replica would take over, and the node would then be safe to stop.";
-            answerDone(id, shard.id(), Optional.of(node), 0, text);
+            done(shard.id(), node, text);
             return;
         }
-        commit(
-                id,
+        responder.commit(
                 drained(node, runId),
-                () -> promotions.onRequest(switchover, result -> onSwitchoverResult(id, shard, node, result)));
+                () -> promotions.onRequest(switchover, result -> onSwitchoverResult(shard, node, result)));
     }
 
     private String standbyAdvice(Shard shard) {
@@ -388,18 +328,16 @@ public final class MaintenanceRequests {
     }
 
     private NodeDrained drained(Node node, String runId) {
-        return new NodeDrained(node.id(), runId, context.now().epochMillis());
+        return new NodeDrained(node.id(), runId, nowMillis());
     }
 
-    private void onSwitchoverResult(long id, Shard shard, Node node, PromotionResult result) {
+    private void onSwitchoverResult(Shard shard, Node node, PromotionResult result) {
         if (result instanceof PromotionResult.Promoted promoted) {
-            answerDone(
-                    id,
+            done(
                     shard.id(),
-                    Optional.of(node),
-                    0,
-                    name(promoted.primary()) + " is now the primary of " + shard.id() + "; writes were blocked for "
-                            + promoted.blockedMicros() / 1000 + " ms. " + name(node) + " is safe to stop.");
+                    node,
+                    promoted.primary().label() + " is now the primary of " + shard.id() + "; writes were blocked for "
+                            + promoted.blockedMicros() / 1000 + " ms. " + node.label() + " is safe to stop.");
             return;
         }
         Result.Refused refused = (Result.Refused) result;
@@ -409,42 +347,32 @@ public final class MaintenanceRequests {
                     "The drain was cancelled, because the switchover of " + ShardNames.of(shard) + " failed: "
                             + refused.text());
         }
-        context.refuse(id, refused.code(), name(node) + " is not safe to stop: " + refused.text());
+        responder.refuse(refused.code(), node.label() + " is not safe to stop: " + refused.text());
     }
 
     private void undo(Node drained, String reason) {
-        context.propose(new DrainEnded(
-                drained.id(), "DRAIN_FAILED", reason, context.now().epochMillis()));
+        context.propose(new DrainEnded(drained.id(), "DRAIN_FAILED", reason, nowMillis()));
     }
 
-    private void undrain(long id, Node node) {
+    private void undrain(Node node) {
         String shard = context.state().map().shardOf(node.id()).map(Shard::id).orElse("");
-        if (!context.state().maintenance().drained().containsKey(node.id())) {
-            answerDone(id, shard, Optional.of(node), 0, name(node) + " was not drained.");
+        if (!isDrained(node)) {
+            done(shard, node, node.label() + " was not drained.");
             return;
         }
-        String text = name(node) + " can be promoted again.";
-        commit(
-                id,
-                new DrainEnded(node.id(), "DRAIN_UNDONE", text, context.now().epochMillis()),
-                () -> answerDone(id, shard, Optional.of(node), 0, text));
+        String text = node.label() + " can be promoted again.";
+        responder.commit(new DrainEnded(node.id(), "DRAIN_UNDONE", text, nowMillis()), () -> done(shard, node, text));
     }
 
-    private static String name(Node node) {
-        return node.label();
+    private long nowMillis() {
+        return context.now().epochMillis();
     }
 
-    private void commit(long id, SlotMapRecord record, Runnable callback) {
-        context.proposeFor(
-                id,
-                record,
-                outcome -> outcome.rejection()
-                        .ifPresentOrElse(
-                                reason -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, reason.text()),
-                                callback));
+    private void done(String shard, String text) {
+        responder.answer(new MaintenanceResult.Done(shard, Optional.empty(), 0, text));
     }
 
-    private void answerDone(long id, String shard, Optional<Node> node, long leftMillis, String text) {
-        context.emit(new Effect.Answer(id, new MaintenanceResult.Done(shard, node.map(Node::id), leftMillis, text)));
+    private void done(String shard, Node node, String text) {
+        responder.answer(new MaintenanceResult.Done(shard, Optional.of(node.id()), 0, text));
     }
 }

@@ -9,12 +9,14 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.observation.ClusterScan;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.NodePreferences;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.ShardFormed;
 import io.slotkeeper.core.raftlog.ShardsPlanned;
@@ -37,9 +39,12 @@ import java.util.function.Predicate;
 public final class Formation {
     private final LoopContext context;
     private final Map<String, Long> plannedNanos = new HashMap<>();
-    private final MapDigest digest = new MapDigest();
     private final ClusterScan<Boolean> ownersUp;
     private boolean stateChecked;
+    /** The {@link ViewDigest} of the slot map, which is computed once for each version. */
+    private long digest;
+
+    private long digestVersion = -1;
 
     public Formation(LoopContext context) {
         this.context = context;
@@ -49,8 +54,9 @@ public final class Formation {
     /** Makes the next report trigger planning, because an applied record has changed the state. */
     public void onApplied(SlotMapRecord record, ClusterState before) {
         stateChecked = false;
-        if (record instanceof ShardFormed) {
-            digest.keep(before.map(), context.state().map());
+        if (record instanceof ShardFormed && digestVersion == before.map().version()) {
+            // This record leaves all primaries and their slots alone.
+            digestVersion = context.state().map().version();
         }
     }
 
@@ -204,8 +210,12 @@ public final class Formation {
     }
 
     private boolean knowsAllOwners(ShardView view) {
-        long expected = digest.current(context.state().map());
-        return !view.anyNode(node -> !reports(node, state -> state.clusterOk() && state.viewDigest() == expected));
+        SlotMap map = context.state().map();
+        if (digestVersion != map.version()) {
+            digest = ViewDigest.of(map);
+            digestVersion = map.version();
+        }
+        return !view.anyNode(node -> !reports(node, state -> state.clusterOk() && state.viewDigest() == digest));
     }
 
     private static boolean reports(ObservedNode node, Predicate<ReportedNodeState> condition) {

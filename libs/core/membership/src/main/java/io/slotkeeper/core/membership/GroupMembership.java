@@ -24,12 +24,7 @@ import java.util.Optional;
  * any other                                          has its own data; the operator has to decide
  * </pre>
  */
-public final class GroupMembership {
-    private final ClusterModel context;
-
-    public GroupMembership(ClusterModel context) {
-        this.context = context;
-    }
+public record GroupMembership(ClusterModel context) {
 
     /** Returns whether the map has groups or, while it is empty, a running agent reports one. */
     public boolean isGroupMode() {

@@ -25,25 +25,17 @@ import java.util.stream.Stream;
  * <p>The operation does not wait for nodes that are down, because a new node cannot meet them or learn their slots.
  * The nodes of a group have no member list, and a removed one must also be fenced.
  */
-public final class MembershipProgress {
-    private final ClusterModel context;
-
-    public MembershipProgress(ClusterModel context) {
-        this.context = context;
-    }
+public record MembershipProgress(ClusterModel context) {
 
     /** Returns what the operation waits for, as a clause; empty if there is nothing to wait for. */
     public Optional<String> waitingFor(Operation operation) {
         return switch (operation.plan().kind()) {
             case MOVE, REBALANCE, REBALANCE_BY_MEMORY, DRAIN_SHARD, REVERT -> Optional.empty();
             case ADD_SHARD -> outdatedMemberList();
-            case ADD_REPLICA -> firstOf(joining(operation).or(() -> blacklisted(operation)), outdatedMemberList());
-            case REMOVE_SHARD, REMOVE_REPLICA, FORGET_NODE -> firstOf(leaving(operation), outdatedMemberList());
+            case ADD_REPLICA ->
+                joining(operation).or(() -> blacklisted(operation)).or(this::outdatedMemberList);
+            case REMOVE_SHARD, REMOVE_REPLICA, FORGET_NODE -> leaving(operation).or(this::outdatedMemberList);
         };
-    }
-
-    private static Optional<String> firstOf(Optional<String> first, Optional<String> second) {
-        return first.or(() -> second);
     }
 
     private Optional<String> joining(Operation operation) {

@@ -223,12 +223,7 @@ public final class Registration {
                     if (!foreign) {
                         propose(node);
                     } else if (context.markForeign(agent, node.id())) {
-                        context.recordEvent(
-                                Level.ERROR,
-                                "",
-                                "NODE_" + NodeProblem.FOREIGN_CLUSTER.name(),
-                                "The server " + node.address() + " of agent " + agent + " cannot be used: "
-                                        + NodeProblem.FOREIGN_CLUSTER.text() + ".");
+                        recordUnusable(report.identity(), NodeProblem.FOREIGN_CLUSTER);
                     }
                 });
     }
@@ -239,15 +234,15 @@ public final class Registration {
         if (report.problem() != before) {
             recordedProblems.put(agent, report.problem());
             if (report.problem() != NodeProblem.NONE) {
-                context.recordEvent(
-                        Level.ERROR,
-                        "",
-                        "NODE_" + report.problem().name(),
-                        "The server " + report.identity().host() + ":"
-                                + report.identity().port() + " of agent " + agent + " cannot be used: "
-                                + report.problem().text() + ".");
+                recordUnusable(report.identity(), report.problem());
             }
         }
+    }
+
+    private void recordUnusable(AgentIdentity agent, NodeProblem problem) {
+        String text = "The server " + agent.host() + ":" + agent.port() + " of agent " + agent.name()
+                + " cannot be used: " + problem.text() + ".";
+        context.recordEvent(Level.ERROR, "", "NODE_" + problem.name(), text);
     }
 
     void dismiss(AgentIdentity agent, String code, String text) {

@@ -83,7 +83,7 @@ public final class RetiredNodes {
         } else if (node.isStandalone()) {
             groups.namedBy(node).filter(context::isManaging).ifPresent(group -> keepOut(observed, group));
         } else if (observed.isUp() && !Formation.isFresh(observed) && leases.maySendCommand(node) && isDue(node)) {
-            commandSentNanos.put(node.id(), context.now().nanos());
+
             runIds.put(node.id(), observed.runId());
             if (observed.reportedState().filter(this::wouldWin).isPresent()) {
                 List<NodeId> members = context.state().map().shards().stream()
@@ -115,10 +115,10 @@ public final class RetiredNodes {
             return;
         }
         if (groups.receivesStream(node, group)) {
-            commandSentNanos.put(node.id(), context.now().nanos());
+
             sendCommand(node, retire(observed), "NODE_RETIRED", "it is now empty and detached");
         } else if (acceptsWrites(observed)) {
-            commandSentNanos.put(node.id(), context.now().nanos());
+
             sendCommand(node, new AgentCommand.Fence(), "NODE_RETIRED", "it is now fenced and rejects writes");
         }
     }
@@ -157,6 +157,7 @@ public final class RetiredNodes {
     }
 
     private void sendCommand(Node node, OutboundCommand command, String code, String result) {
+        commandSentNanos.put(node.id(), context.now().nanos());
         long deadline = context.onAgentClock(node, context.now().nanosAfter(TIMEOUT_MILLIS));
         String subject = node.agent() + " (" + node.address() + ") was removed from "
                 + (node.isStandalone() ? "its group" : "the cluster");

@@ -23,4 +23,9 @@ public final class ShardNames {
     public static String noun(SlotMap map) {
         return map.isStandalone() ? "group" : "shard";
     }
+
+    /** Names what a maintenance pause applies to: one shard, or all if the ID is empty. */
+    public static String ofPause(SlotMap map, String id) {
+        return id.isEmpty() ? "all " + noun(map) + "s" : noun(map) + " " + id;
+    }
 }

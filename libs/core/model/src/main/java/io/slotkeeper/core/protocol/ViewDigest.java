@@ -1,10 +1,13 @@
 package io.slotkeeper.core.protocol;
 
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.slot.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Computes a 64-bit digest of the slot owners, for comparing the views of nodes. The digest is the sum of the FNV-1a
@@ -26,6 +29,12 @@ public final class ViewDigest {
             }
         }
         return digest;
+    }
+
+    /** Returns the digest that a node reports when its view matches the slot map. */
+    public static long of(SlotMap map) {
+        return of(map.shards().stream()
+                .collect(Collectors.toMap(shard -> shard.primary().id(), Shard::slots)));
     }
 
     /** Returns the digest of a set of nodes; 0 for the empty set. */

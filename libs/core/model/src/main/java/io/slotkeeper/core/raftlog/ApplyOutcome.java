@@ -24,15 +24,18 @@ public record ApplyOutcome(ClusterState state, Optional<SlotMapDelta> delta, Opt
     static ApplyOutcome published(ClusterState state, SlotMapDelta delta) {
         return new ApplyOutcome(state.withMap(delta), Optional.of(delta), Optional.empty());
     }
+
     /** Replaces the given shards in the slot map, and publishes that change. */
     static ApplyOutcome published(ClusterState state, String cause, List<Shard> shards) {
         return published(state, new SlotMapDelta(state.map().version() + 1, cause, shards, List.of()));
     }
+
     /** Like {@link #published(ClusterState, String, List)}, but also publishes the migrations in progress. */
     static ApplyOutcome publishedWithMigrations(ClusterState state, String cause, List<Shard> shards) {
         Optional<List<SlotMove>> open = Optional.of(state.operations().openMigrations());
         return published(state, new SlotMapDelta(state.map().version() + 1, cause, shards, List.of(), open));
     }
+
     /** Appends a history event, which gets the new version of the slot map. */
     ApplyOutcome withHistory(
             long atMillis, String shard, RecordType event, String code, String text, Map<String, Long> stats) {

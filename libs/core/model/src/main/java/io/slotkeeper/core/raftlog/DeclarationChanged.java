@@ -2,6 +2,7 @@ package io.slotkeeper.core.raftlog;
 
 import static io.slotkeeper.core.raftlog.Preconditions.require;
 
+import io.slotkeeper.core.map.Names;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.Map;
@@ -36,7 +37,7 @@ public record DeclarationChanged(long revision, String name, Optional<String> va
                         "",
                         type(),
                         removed ? "DECLARATION_REMOVED" : "DECLARED",
-                        Character.toUpperCase(text.charAt(0)) + text.substring(1),
+                        Names.capitalized(text),
                         Map.of("revision", revision)));
     }
 

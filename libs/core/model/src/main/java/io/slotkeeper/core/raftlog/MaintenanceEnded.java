@@ -17,9 +17,8 @@ public record MaintenanceEnded(String shard, String code, long atMillis) impleme
         if (!state.maintenance().pauses().containsKey(shard)) {
             return ApplyOutcome.unpublished(state);
         }
-        String noun = ShardNames.noun(state.map());
-        String text = "The maintenance pause of "
-                + (shard.equals(Maintenance.CLUSTER) ? "all " + noun + "s" : noun + " " + shard) + " is over.";
+
+        String text = "The maintenance pause of " + ShardNames.ofPause(state.map(), shard) + " is over.";
         return ApplyOutcome.unpublished(
                 state.withMaintenance(state.maintenance().withoutPause(shard))
                         .withHistory(atMillis, shard, type(), code, text, Map.of()));

@@ -22,9 +22,9 @@ public record MaintenancePaused(String shard, long forMillis, String reason, lon
         if (!shard.equals(Maintenance.CLUSTER)) {
             requireShard(state, shard);
         }
-        String noun = ShardNames.noun(state.map());
+
         String text = "Automatic failovers and repairs of "
-                + (shard.equals(Maintenance.CLUSTER) ? "all " + noun + "s" : noun + " " + shard) + " are paused for "
+                + ShardNames.ofPause(state.map(), shard) + " are paused for "
                 + forMillis / 1000 + " s" + (reason.isEmpty() ? "." : ": " + reason + ".");
         return ApplyOutcome.unpublished(
                 state.withMaintenance(state.maintenance().withPause(shard, new Maintenance.Pause(forMillis, reason)))

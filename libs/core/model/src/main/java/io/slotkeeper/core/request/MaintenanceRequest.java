@@ -128,11 +128,6 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
             this(name, value, keepPasswords, false, false);
         }
 
-        /** Returns the same change of another entry. */
-        public Declare withName(String other) {
-            return new Declare(other, value, keepPasswords, force, dryRun);
-        }
-
         /** Omits the value, which may contain a password hash. */
         @Override
         public String toString() {

@@ -73,6 +73,7 @@ final class KeyByKeyEngine extends MigrationEngine<KeyByKeyEngine.Step> {
 
     private final boolean inherited;
     private final long expectedBytes;
+
     /**
      * Whether the target may hold the only copy of some keys: clients were redirected to it, or keys were found there.
      */
@@ -296,6 +297,7 @@ final class KeyByKeyEngine extends MigrationEngine<KeyByKeyEngine.Step> {
                 .map(Operation::state)
                 .equals(Optional.of(OperationState.ABORTING));
     }
+
     /** Queries both primaries before any engine migrates keys. A failed check pauses the operation. */
     private void check(Shard from, Shard to, Function<MoveChecks, Stream<MoveObstacle>> obstacles) {
         queryTraits(
@@ -333,6 +335,7 @@ final class KeyByKeyEngine extends MigrationEngine<KeyByKeyEngine.Step> {
             retryAfter(PROBLEM_RETRY_MILLIS);
         }
     }
+
     /** Returns whether the target has enough free memory for the batch. Without it, the target would evict keys or reject writes. */
     private boolean checkMemory(Result reply, Shard to) {
         OptionalLong left = PlanEstimator.memoryLeft(reply);

@@ -25,6 +25,7 @@ record MoveChecks(
     Stream<MoveObstacle> ofKeyByKey() {
         return source.flatMap(from -> target.flatMap(to -> indexes(move, from, to))).stream();
     }
+
     /**
      * Also checks that both nodes allow the commands of a bulk transfer. A command that is refused after the handover is
      * committed would leave the slots unserved.
@@ -39,6 +40,7 @@ record MoveChecks(
                 durability());
         return Stream.concat(ofKeyByKey(), found.flatMap(Optional::stream));
     }
+
     /** Also returns the obstacles that the agents would hit while they copy keys or delete leftover keys. */
     Stream<MoveObstacle> all() {
         String text = "has keys in databases other than 0, and only database 0 can be migrated";
@@ -48,6 +50,7 @@ record MoveChecks(
                 refused(MoveProblem.SOURCE_REFUSES, move.from(), source, List.of(MigrationTraits.CLEANUP_COMMAND));
         return Stream.concat(ofBulkTransfer(), Stream.concat(databases.stream(), cleanup.stream()));
     }
+
     /** Checks that the keys are as durable on the target as on the source, unless the source is a cache. */
     private Optional<MoveObstacle> durability() {
         Optional<Persistence> from = source.flatMap(MigrationTraits::persistence);

@@ -43,6 +43,7 @@ import java.util.function.Consumer;
 record MemoryRebalance(
         ClusterModel context, PlanEstimator estimator, Responder responder, OperationRequest.Start start) {
     private static final int MAX_NAMED_SLOTS = 5;
+
     /**
      * Answers a dry run or a refused request. For any other request, it passes on the plan.
      *
@@ -125,6 +126,7 @@ record MemoryRebalance(
         long limit = start.settings().bigKeyBytes();
         return SlotSet.ofSlots(slots.stream().filter(slot -> usage[slot].largestBytes() > limit));
     }
+
     /** Replaces the estimated sizes with those that the plan is based on. The scan adds the big keys, which the server's slot statistics do not show. */
     private OperationResult.Planned dryRun(OperationResult.Planned estimated, SlotUsage[] usage, MemoryReport report) {
         List<Optional<ScanStats>> sizes = new ArrayList<>();

@@ -6,18 +6,23 @@ import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.WriteObstacle;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Checks whether an observed group can be adopted without risking data. Once it is active, every other node is fenced and made
- * a replica of the primary. Pure.
- */
-record GroupAdoptionCheck(ShardView view, GroupNodes nodes) {
-    /** Returns the problems, each with its remedy; empty if the group can be adopted. */
-    List<String> problems() {
+/** Checks that a group can change its management mode. Pure. */
+final class GroupChecks {
+    private GroupChecks() {}
+
+    /**
+     * Checks whether an observed group can be adopted without risking data. Once it is active, every other node is fenced and made
+     * a replica of the primary.
+     *
+     * @return the problems, each with its remedy
+     */
+    static List<String> ofAdoption(ShardView view, GroupNodes nodes) {
         List<String> unknown = view.nodes()
                 .filter(node -> !node.isUpWithState() || !nodes.reports().containsKey(node.id()))
                 .map(node -> node.name() + " or its agent is down or unusable; see `slotkeeper nodes`")
@@ -33,19 +38,19 @@ record GroupAdoptionCheck(ShardView view, GroupNodes nodes) {
             return List.of(nodes.whyNoPrimary());
         }
         return Stream.of(
-                        view.replicas().stream().flatMap(node -> problem(node).stream()),
-                        replicaWithoutAgent().stream(),
+                        view.replicas().stream().flatMap(node -> adoptionProblem(view, nodes, node).stream()),
+                        replicaWithoutAgent(view, nodes).stream(),
                         BootGuardCheck.ofAdoption(view.nodes().toList()).stream())
                 .flatMap(Function.identity())
                 .toList();
     }
 
-    private Optional<String> problem(ObservedNode node) {
+    private static Optional<String> adoptionProblem(ShardView view, GroupNodes nodes, ObservedNode node) {
         ObservedNode primary = view.primary();
         String attach =
                 "REPLICAOF " + primary.node().host() + " " + primary.node().port();
         if (node.isUpAs(NodeRole.PRIMARY)) {
-            return GroupNodes.hasKeys(node) || connectedReplicas(node) > 0
+            return GroupNodes.hasKeys(node) || nodes.connectedReplicas(node) > 0
                     ? Optional.of(node.name() + " and " + primary.name()
                             + " are both primaries; if the first belongs to another"
                             + " group, change its agent's --group, and if its data may be overwritten, run " + attach
@@ -60,7 +65,7 @@ record GroupAdoptionCheck(ShardView view, GroupNodes nodes) {
                     node.name() + " replicates from another replica, and chained replicas are not supported; run "
                             + attach + " on it");
         }
-        if (connectedReplicas(node) > 0) {
+        if (nodes.connectedReplicas(node) > 0) {
             return Optional.of(node.name() + " has replicas of its own, and chained replicas are not supported; run "
                     + attach + " on them");
         }
@@ -75,18 +80,52 @@ record GroupAdoptionCheck(ShardView view, GroupNodes nodes) {
     }
 
     /** A replica without an agent would be left behind by the first failover. */
-    private Optional<String> replicaWithoutAgent() {
+    private static Optional<String> replicaWithoutAgent(ShardView view, GroupNodes nodes) {
         long known = view.replicas().stream()
                 .filter(node -> node.isUpAs(NodeRole.REPLICA))
                 .count();
-        int connected = connectedReplicas(view.primary());
+        int connected = nodes.connectedReplicas(view.primary());
         return connected > known
                 ? Optional.of(view.primary().name() + " has " + connected + " connected replicas, but only " + known
                         + " have an agent in this group; start an agent beside each replica")
                 : Optional.empty();
     }
 
-    private int connectedReplicas(ObservedNode node) {
-        return nodes.reports().get(node.id()).connectedReplicas();
+    /**
+     * Checks that a group can be released, before the release and at each of its steps. A released node loses its fence,
+     * and no gossip demotes it, so the primary in the map must be the only node with that role. A replica that is down is no
+     * risk, because the boot guard fences its next process.
+     *
+     * @return the problems, as clauses
+     */
+    static List<String> ofRelease(ShardView view) {
+        return view.nodes().flatMap(node -> releaseProblem(view, node).stream()).toList();
+    }
+
+    private static Optional<String> releaseProblem(ShardView view, ObservedNode node) {
+        boolean primary = node.id().equals(view.primary().id());
+        if (!node.agentAlive()) {
+            return Optional.of("the agent of " + node.name() + " sends no heartbeats");
+        }
+        if (!node.isUpWithState()) {
+            return primary || !node.isDown()
+                    ? Optional.of(node.name() + " is down or does not answer")
+                    : Optional.empty();
+        }
+        if (primary) {
+            return node.isUpAs(NodeRole.PRIMARY)
+                            && !node.reportedState().orElseThrow().fullSyncBlocked()
+                    ? Optional.empty()
+                    : Optional.of("the data on " + node.name() + " has not been compared with its replicas' yet");
+        }
+        if (node.obstacle().filter(WriteObstacle::isDiskError).isPresent()) {
+            return Optional.of(node.name() + " cannot write to its disk, and would crash after a release");
+        }
+        return node.reportedState()
+                        .flatMap(ReportedNodeState::primary)
+                        .equals(Optional.of(view.primary().id()))
+                ? Optional.empty()
+                : Optional.of(node.name() + " does not replicate from "
+                        + view.primary().name());
     }
 }
