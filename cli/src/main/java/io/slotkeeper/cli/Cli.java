@@ -106,6 +106,11 @@ public final class Cli {
      * time.
      */
     record Entry(Class<?> type, Supplier<Object> factory) {
+        /** A command that picocli can instantiate. */
+        Entry(Class<?> type) {
+            this(type, () -> type);
+        }
+
         String name() {
             return type.getAnnotation(Command.class).name();
         }

@@ -2,8 +2,6 @@ package io.slotkeeper.cli.command;
 
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.commandline.ExitCode;
-import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.transfer.backup.BackupContents;
 import io.slotkeeper.transfer.backup.BackupSource;
 import io.slotkeeper.transfer.backup.Manifest;
@@ -13,22 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code slotkeeper backup verify}. */
 @Command(
         name = "backup verify",
         description = "Checks the format, checksums and slot coverage of a backup or of RDB files. Needs no cluster.")
-public final class BackupVerifyCommand implements Callable<Integer> {
-    @Spec
-    CommandSpec spec;
-
-    @Mixin
-    StandardOptions standard;
+public final class BackupVerifyCommand extends LocalCommand {
 
     @Mixin
     OutputOptions output;
@@ -46,25 +36,23 @@ public final class BackupVerifyCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        Terminal terminal = Terminal.of(spec);
+    void run() {
         input.read(
                 environment,
                 terminal,
                 dataSet::name,
                 doubt -> terminal.message("Warning: " + doubt),
-                source -> report(terminal, source, source.verify(() -> terminal.message("Checking the backup."))));
-        return 0;
+                source -> report(source, source.verify(() -> terminal.message("Checking the backup."))));
     }
 
-    private void report(Terminal terminal, BackupSource source, BackupContents contents) {
+    private void report(BackupSource source, BackupContents contents) {
         Optional<String> group = source.manifest().groupName();
         if (dataSet.name().isPresent() && !dataSet.name().equals(group)) {
-            throw new CommandFailure(ExitCode.FAILED, source + " is not a backup of group " + dataSet.group + ".");
+            throw CommandFailure.failed(source + " is not a backup of group " + dataSet.group + ".");
         }
         List<String> aofBases = source.aofBaseWarnings(contents);
         if (!aofBases.isEmpty()) {
-            throw new CommandFailure(ExitCode.FAILED, aofBases.get(0) + ".");
+            throw CommandFailure.failed(aofBases.get(0) + ".");
         }
         contents.incompleteDataWarnings().forEach(terminal::message);
         Manifest manifest = source.manifest();

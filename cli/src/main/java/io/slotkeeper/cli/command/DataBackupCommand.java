@@ -1,16 +1,16 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.config.ByteSizeConverter;
+import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
-import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.transfer.backup.ArchiveTarget;
 import io.slotkeeper.transfer.backup.Backup;
 import io.slotkeeper.transfer.backup.BackupContents;
 import io.slotkeeper.transfer.backup.BackupSeries;
 import io.slotkeeper.transfer.backup.BackupTarget;
+import io.slotkeeper.transfer.backup.DropRule;
 import io.slotkeeper.transfer.backup.FolderTarget;
 import io.slotkeeper.transfer.backup.Housekeeping;
 import io.slotkeeper.transfer.backup.Manifest;
@@ -30,12 +30,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** {@code slotkeeper backup}. */
 @Command(
@@ -83,46 +83,40 @@ public final class DataBackupCommand extends ClientCommand {
     }
 
     @Override
-    void run(CoordinatorClient client, Terminal terminal) {
-        if (to.isBlank()) {
-            throw new ParameterException(spec.commandLine(), "--to is empty.");
-        }
-        if (series.retention().isPresent() && to.equals(PIPE)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--keep needs a directory or a bucket, so it cannot be used with --to -.");
-        }
+    void run() {
+        require(!to.isBlank(), "--to is empty.");
+        require(
+                series.retention().isEmpty() || !to.equals(PIPE),
+                "--keep needs a directory or a bucket, so it cannot be used with --to -.");
         NodeAccess access = tls.access(login);
         try (Storage storage = storageFlags.open(environment, terminal);
                 WaitReports waits = new WaitReports(terminal)) {
             Watchdog watchdog = storage.watchdog();
             Optional<Folder> folder =
                     to.equals(PIPE) ? Optional.empty() : Optional.of(writing(watchdog, () -> checkedFolder(storage)));
-            DataScope data = output.call(terminal, () -> dataSet.select(client));
+            DataScope data = send(() -> dataSet.select(client));
             Backup backup = new Backup(data, waits.watch(access), throttle, terminal::message);
             long startNanos = System.nanoTime();
             Optional<String> doubt;
             if (folder.isEmpty()) {
                 doubt = doubt(writing(
-                        watchdog,
-                        () -> save(backup, new ArchiveTarget(standardOutput(watchdog)), "standard output", terminal)));
+                        watchdog, () -> save(backup, new ArchiveTarget(standardOutput(watchdog)), "standard output")));
             } else if (series.retention().isEmpty()) {
                 doubt = doubt(writing(
                         watchdog,
                         () -> save(
                                 backup,
                                 FolderTarget.open(folder.get()),
-                                folder.get().toString(),
-                                terminal)));
-                tidy(watchdog, terminal, () -> Housekeeping.afterSingleBackup(folder.get()));
+                                folder.get().toString())));
+                tidy(watchdog, () -> Housekeeping.afterSingleBackup(folder.get()));
             } else {
-                doubt = saveInSeries(backup, data, new BackupSeries(folder.get(), data.group()), watchdog, terminal);
+                doubt = saveInSeries(backup, data, new BackupSeries(folder.get(), data.group()), watchdog);
             }
             report(
                     data,
                     doubt.isPresent() ? "suspect" : "good",
                     doubt.orElse(""),
-                    Duration.ofNanos(System.nanoTime() - startNanos),
-                    terminal);
+                    Duration.ofNanos(System.nanoTime() - startNanos));
         }
     }
 
@@ -156,7 +150,7 @@ public final class DataBackupCommand extends ClientCommand {
     }
 
     /** Runs a step whose failure leaves the backup usable. */
-    private static void tidy(Watchdog watchdog, Terminal terminal, Watchdog.Action step) {
+    private void tidy(Watchdog watchdog, Watchdog.Action step) {
         try {
             watchdog.supervise(() -> {
                 step.run();
@@ -169,18 +163,16 @@ public final class DataBackupCommand extends ClientCommand {
     }
 
     /** Returns why the new backup may lack data. */
-    private Optional<String> saveInSeries(
-            Backup backup, DataScope data, BackupSeries target, Watchdog watchdog, Terminal terminal) {
-        tidy(watchdog, terminal, target::removeAbandoned);
+    private Optional<String> saveInSeries(Backup backup, DataScope data, BackupSeries target, Watchdog watchdog) {
+        tidy(watchdog, target::removeAbandoned);
         Instant start;
         AtomicReference<Optional<String>> doubt = new AtomicReference<>();
         try {
             start = writing(watchdog, target::awaitFreeName);
             Folder folder = target.folderFor(start);
-            doubt.set(doubt(
-                    writing(watchdog, () -> save(backup, FolderTarget.openNew(folder), folder.toString(), terminal))));
+            doubt.set(doubt(writing(watchdog, () -> save(backup, FolderTarget.openNew(folder), folder.toString()))));
         } catch (CommandFailure e) {
-            report(data, "failed", e.getMessage(), Duration.ZERO, terminal);
+            report(data, "failed", e.getMessage(), Duration.ZERO);
             throw e;
         }
         Optional<Retention> retention =
@@ -188,7 +180,7 @@ public final class DataBackupCommand extends ClientCommand {
         if (retention.isEmpty()) {
             terminal.message("No older backup was deleted, because this one may lack data.");
         }
-        tidy(watchdog, terminal, () -> {
+        tidy(watchdog, () -> {
             Housekeeping housekeeping = new Housekeeping(target, start, series.dropRule(), terminal::message);
             housekeeping.doubt().ifPresent(drop -> {
                 doubt.set(Optional.of("It may lack data: " + drop + "."));
@@ -208,7 +200,7 @@ public final class DataBackupCommand extends ClientCommand {
     }
 
     /** Reports the outcome to the coordinators, which raise the alerts. */
-    private static void report(DataScope data, String outcome, String text, Duration age, Terminal terminal) {
+    private void report(DataScope data, String outcome, String text, Duration age) {
         Map<String, Object> body = new LinkedHashMap<>(Map.of("outcome", outcome, "ageMillis", age.toMillis()));
         data.group().ifPresent(name -> body.put("group", name));
         if (!text.isEmpty()) {
@@ -222,11 +214,10 @@ public final class DataBackupCommand extends ClientCommand {
         }
     }
 
-    private BackupContents save(Backup backup, BackupTarget target, String location, Terminal terminal)
-            throws IOException {
+    private BackupContents save(Backup backup, BackupTarget target, String location) throws IOException {
         Backup.Result result;
         try (target) {
-            result = output.call(terminal, () -> backup.run(target));
+            result = send(() -> backup.run(target));
         }
         Manifest manifest = result.manifest();
         BackupContents contents = result.contents();
@@ -246,5 +237,54 @@ public final class DataBackupCommand extends ClientCommand {
                 .orElse(Units.count(manifest.dumps().size(), "shard") + keys);
         terminal.message("Saved " + saved + ", " + Units.bytes(manifest.bytes()) + ", to " + location + ".");
         return contents;
+    }
+
+    /** The flags that make a backup part of a series. */
+    static final class RetentionFlags {
+        @Option(
+                names = "--keep",
+                paramLabel = "NUMBER",
+                converter = CountConverter.Backups.class,
+                description =
+                        "Stores the backup in a timestamped subfolder, and keeps this many of the newest backups of the same"
+                                + " data there, 1 to 10000.")
+        Integer last;
+
+        @Option(
+                names = "--keep-daily",
+                paramLabel = "NUMBER",
+                converter = CountConverter.Backups.class,
+                description = "Like --keep, and in addition to it: keeps the last backup of this many days.")
+        Integer daily;
+
+        @Option(
+                names = "--keep-weekly",
+                paramLabel = "NUMBER",
+                converter = CountConverter.Backups.class,
+                description = "Like --keep, and in addition to it: keeps the last backup of this many weeks.")
+        Integer weekly;
+
+        @Option(
+                names = "--max-drop",
+                paramLabel = "PERCENT",
+                converter = CountConverter.Percent.class,
+                description =
+                        "Keeps the previous backup until it is released if the keys or the size fall by more than this;"
+                                + " 100 for never. Default: 30.")
+        Integer maxDrop;
+
+        /** Returns the retention; empty for a single backup. */
+        Optional<Retention> retention() {
+            return last == null && daily == null && weekly == null
+                    ? Optional.empty()
+                    : Optional.of(new Retention(
+                            Objects.requireNonNullElse(last, 1),
+                            Objects.requireNonNullElse(daily, 0),
+                            Objects.requireNonNullElse(weekly, 0)));
+        }
+
+        DropRule dropRule() {
+            return maxDrop == null ? DropRule.DEFAULT : new DropRule(maxDrop);
+        }
     }
 }

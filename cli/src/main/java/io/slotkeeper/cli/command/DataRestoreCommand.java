@@ -1,10 +1,7 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.commandline.ExitCode;
-import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.transfer.backup.BackupSource;
 import io.slotkeeper.transfer.backup.Manifest;
@@ -130,25 +127,22 @@ public final class DataRestoreCommand extends ClientCommand {
     }
 
     @Override
-    void run(CoordinatorClient client, Terminal terminal) {
+    void run() {
         Optional<SlotSet> listedSlots = Optional.ofNullable(slots).map(this::parseSlots);
         Set<String> skipped = skippedSettings.stream()
                 .map(name -> name.strip().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
-        if (skipManaged && changeOtherGroups) {
-            throw new ParameterException(spec.commandLine(), "Use either --skip-managed or --change-other-groups.");
-        }
+        require(!skipManaged || !changeOtherGroups, "Use either --skip-managed or --change-other-groups.");
         NodeAccess access = tls.access(login);
         input.read(
                 environment,
                 terminal,
-                () -> output.call(terminal, () -> select(client)).group(),
-                doubt -> confirm(doubt, terminal),
-                source -> report(terminal, source, output.call(terminal, () -> {
-                    DataScope data = select(client);
+                () -> send(() -> select()).group(),
+                doubt -> confirm(doubt),
+                source -> report(source, send(() -> {
+                    DataScope data = select();
                     Optional<SlotSet> chosenSlots = Stream.concat(
-                                    listedSlots.stream(),
-                                    shards.stream().map(id -> slotsOf(id.strip(), data, source, terminal)))
+                                    listedSlots.stream(), shards.stream().map(id -> slotsOf(id.strip(), data, source)))
                             .reduce(SlotSet::union);
                     RestoreOptions options =
                             new RestoreOptions(Optional.ofNullable(match), chosenSlots, flags(), skipped);
@@ -158,48 +152,36 @@ public final class DataRestoreCommand extends ClientCommand {
                 })));
     }
 
-    private void confirm(String doubt, Terminal terminal) {
+    private void confirm(String doubt) {
         terminal.message("Warning: " + doubt);
-        if (!yes
-                && !(Prompt.isInteractive()
-                        && Prompt.confirms(terminal, "Type yes to use the newest backup anyway:"))) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
+        if (!yes && !confirms("Type yes to use the newest backup anyway:")) {
+            throw CommandFailure.failed(
                     "Nothing was restored. Name the subfolder of the backup to restore (see `slotkeeper backup list`), or add --yes to use the newest.");
         }
     }
 
     /** Chooses the target once, so that the backup that is opened for a group is restored into that group. */
-    private DataScope select(CoordinatorClient client) {
+    private DataScope select() {
         if (selected == null) {
             selected = dataSet.select(client);
         }
         if (selected.isGroup() && (slots != null || !shards.isEmpty())) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "Nothing was restored: " + selected
-                            + " has no shards or slots, so --shard and --slots do not apply."
-                            + " Name a group with --group, and choose keys with --match.");
+            throw CommandFailure.failed("Nothing was restored: " + selected
+                    + " has no shards or slots, so --shard and --slots do not apply."
+                    + " Name a group with --group, and choose keys with --match.");
         }
         return selected;
     }
 
     private Set<Flag> flags() {
         Map<Flag, Boolean> given = Map.of(
-                Flag.REPLACE,
-                replace,
-                Flag.RESUME,
-                resume,
-                Flag.FORCE,
-                force,
-                Flag.SKIP_OTHER_DATABASES,
-                skipOtherDatabases,
-                Flag.SKIP_MANAGED,
-                skipManaged,
-                Flag.CHANGE_OTHER_GROUPS,
-                changeOtherGroups,
-                Flag.DRY_RUN,
-                dryRun);
+                Flag.REPLACE, replace,
+                Flag.RESUME, resume,
+                Flag.FORCE, force,
+                Flag.SKIP_OTHER_DATABASES, skipOtherDatabases,
+                Flag.SKIP_MANAGED, skipManaged,
+                Flag.CHANGE_OTHER_GROUPS, changeOtherGroups,
+                Flag.DRY_RUN, dryRun);
         return Stream.of(Flag.values()).filter(given::get).collect(Collectors.toSet());
     }
 
@@ -207,7 +189,7 @@ public final class DataRestoreCommand extends ClientCommand {
      * Returns the slots of a shard. After {@code reassign}, a lost shard owns no slots, and only the backup records
      * which ones it had.
      */
-    private SlotSet slotsOf(String id, DataScope cluster, BackupSource source, Terminal terminal) {
+    private SlotSet slotsOf(String id, DataScope cluster, BackupSource source) {
         for (ShardMap.Shard shard : cluster.map().shards()) {
             if (shard.id().equals(id)) {
                 terminal.message("Shard " + id + " owns the slots " + shard.slots() + ".");
@@ -237,7 +219,7 @@ public final class DataRestoreCommand extends ClientCommand {
         }
     }
 
-    private void report(Terminal terminal, BackupSource source, RestoreResult result) {
+    private void report(BackupSource source, RestoreResult result) {
         String expired = result.expired() == 0 ? "" : "; " + result.expired() + " had expired";
         if (output.json()) {
             Map<String, Object> json = new LinkedHashMap<>();
@@ -257,10 +239,8 @@ public final class DataRestoreCommand extends ClientCommand {
                     + expired + ".");
         }
         if (!result.problems().isEmpty()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "The restore " + (dryRun ? "would be" : "is") + " incomplete. "
-                            + String.join(" ", result.problems()));
+            throw CommandFailure.failed("The restore " + (dryRun ? "would be" : "is") + " incomplete. "
+                    + String.join(" ", result.problems()));
         }
     }
 }

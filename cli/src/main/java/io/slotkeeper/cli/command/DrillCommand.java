@@ -1,20 +1,16 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
-import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.DurationConverter;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Style;
-import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.procedures.drill.Drill;
 import io.slotkeeper.procedures.drill.DrillReport;
 import io.slotkeeper.procedures.drill.DrillSettings;
 import io.slotkeeper.procedures.drill.DrilledFault;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,8 +94,9 @@ public final class DrillCommand extends ClientCommand {
     RedisLoginOptions login;
 
     @Override
-    void run(CoordinatorClient client, Terminal terminal) {
-        checkRanges();
+    void run() {
+        checkedMillis("--hang-for", hangFor);
+        require(bound == null || !bound.isZero(), "--bound is 0; it must be at least 1ms.");
         Drill drill = new Drill(
                 client,
                 new DrillSettings(
@@ -111,15 +108,11 @@ public final class DrillCommand extends ClientCommand {
                         Optional.ofNullable(bound),
                         settle),
                 login.access());
-        try {
-            drill.check();
-            printPlan(drill, terminal);
-            if (!dryRun) {
-                confirm(terminal);
-                printReport(drill.run(terminal::message), terminal);
-            }
-        } catch (ProblemException e) {
-            throw new CommandFailure(e.exitCode(), e.getMessage(), e);
+        drill.check();
+        printPlan(drill);
+        if (!dryRun) {
+            confirm();
+            printReport(drill.run(terminal::message));
         }
     }
 
@@ -138,14 +131,7 @@ public final class DrillCommand extends ClientCommand {
                                 + "."));
     }
 
-    private void checkRanges() {
-        checkedMillis("--hang-for", hangFor);
-        if (bound != null && bound.isZero()) {
-            throw new ParameterException(spec.commandLine(), "--bound is 0; it must be at least 1ms.");
-        }
-    }
-
-    private void printPlan(Drill drill, Terminal terminal) {
+    private void printPlan(Drill drill) {
         if (output.json()) {
             if (dryRun) {
                 terminal.line(Json.write(Map.of("plan", drill.planJson())));
@@ -158,25 +144,24 @@ public final class DrillCommand extends ClientCommand {
         terminal.line(drill.describeWriteLoad());
     }
 
-    private void confirm(Terminal terminal) {
+    private void confirm() {
         if (yes) {
             return;
         }
-        if (!Prompt.isInteractive()) {
+        if (!isInteractive()) {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "Nothing was done: there is no terminal to confirm on. Add --yes to inject these"
                             + " faults, or --dry-run to only list them.");
         }
-        if (!Prompt.confirms(terminal, "These faults affect a running cluster. Type yes to continue:")) {
-            throw new CommandFailure(ExitCode.FAILED, "Nothing was done.");
+        if (!confirms("These faults affect a running cluster. Type yes to continue:")) {
+            throw CommandFailure.failed("Nothing was done.");
         }
     }
 
-    private void printReport(DrillReport report, Terminal terminal) {
+    private void printReport(DrillReport report) {
         if (output.json()) {
-            Map<String, Object> json = new LinkedHashMap<>(report.json());
-            terminal.line(Json.write(json));
+            terminal.line(Json.write(report.json()));
         } else {
             terminal.block(report.table().render(terminal.ansi()));
         }

@@ -1,10 +1,7 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.admin.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** The flag that limits a command to one group. */
@@ -14,15 +11,6 @@ final class GroupOption {
             paramLabel = "NAME",
             description = "Limits the command to one group. Default: all groups, or the cluster.")
     String group;
-
-    /** Returns the body of a request, with the group. */
-    String body(Map<String, Object> request) {
-        Map<String, Object> body = new LinkedHashMap<>(request);
-        if (group != null) {
-            body.put("group", group);
-        }
-        return Json.write(body);
-    }
 
     /** Returns the path of a query, with the group. */
     String path(String path) {

@@ -10,7 +10,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Formats the response of {@code GET /v1/history} as a table. */
 public final class HistoryView {
@@ -19,6 +25,12 @@ public final class HistoryView {
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZONE);
     private static final DateTimeFormatter DAY_AND_TIME =
             DateTimeFormatter.ofPattern("MM-dd HH:mm:ss").withZone(ZONE);
+
+    private static final List<String> PHASES =
+            List.of("detectMicros", "commitMicros", "promoteMicros", "publishMicros", "blockedMicros");
+
+    /** The event's text has the epoch. The replication lag before a failover would be mistaken for its loss. */
+    private static final Set<String> OMITTED = Set.of("epoch", "estimatedLossBytes");
 
     private HistoryView() {}
 
@@ -56,7 +68,7 @@ public final class HistoryView {
     }
 
     private static String stats(JsonNode entry) {
-        String stats = EventStats.format(entry.path("figures"));
+        String stats = formatStats(entry.path("figures"));
         return entry.has("loss") && !entry.has("corrects")
                 ? stats + (stats.isEmpty() ? "" : ", ") + "lost writes: " + Json.text(entry.path("loss"))
                 : stats;
@@ -78,5 +90,35 @@ public final class HistoryView {
             case "FAILOVER_REQUESTED", "SWITCHOVER_REQUESTED" -> Style.PLAIN;
             default -> Style.WARNING;
         };
+    }
+
+    /** Formats the stats of an event. Phase durations come first, in the order in which the phases run. */
+    static String formatStats(JsonNode stats) {
+        return stats.propertyStream()
+                .filter(stat -> !OMITTED.contains(stat.getKey()))
+                .sorted(Comparator.comparingInt(HistoryView::sortOrder).thenComparing(Map.Entry::getKey))
+                .map(stat -> text(stat.getKey(), stat.getValue().asLong()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static int sortOrder(Map.Entry<String, JsonNode> stat) {
+        int phase = PHASES.indexOf(stat.getKey());
+        return phase < 0 ? PHASES.size() : phase;
+    }
+
+    private static String text(String name, long value) {
+        if (name.endsWith("Micros")) {
+            return label(name, "Micros") + " " + Units.exactMillis(value / 1000.0);
+        }
+        if (name.endsWith("Millis")) {
+            return label(name, "Millis") + " " + Units.millis(value);
+        }
+        return name.endsWith("Bytes") ? label(name, "Bytes") + " " + Units.bytes(value) : label(name, "") + " " + value;
+    }
+
+    /** Converts a field name to a label: {@code movedKeys} becomes {@code moved keys}. */
+    private static String label(String name, String unit) {
+        String bare = name.substring(0, name.length() - unit.length());
+        return bare.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT);
     }
 }

@@ -1,10 +1,10 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
-import io.slotkeeper.commandline.Terminal;
+import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.commandline.SecretFile;
 import io.slotkeeper.transfer.backup.RestoreTarget;
 import io.slotkeeper.transfer.importer.Databases;
 import io.slotkeeper.transfer.importer.Import;
@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -112,21 +113,18 @@ public final class ImportCommand extends ClientCommand {
     RedisTlsOptions tls;
 
     @Override
-    void run(CoordinatorClient client, Terminal terminal) {
+    void run() {
         try (WaitReports waits = new WaitReports(terminal)) {
-            runImport(client, terminal, waits);
+            runImport(waits);
         }
     }
 
-    private void runImport(CoordinatorClient client, Terminal terminal, WaitReports waits) {
+    private void runImport(WaitReports waits) {
         Path directory = buffer == null ? Path.of(System.getProperty("java.io.tmpdir")) : buffer;
-        if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
-            throw new ParameterException(
-                    spec.commandLine(), directory + " is not a writable directory. Choose another with --buffer.");
-        }
-        if (acceptDataLoss && !resume) {
-            throw new ParameterException(spec.commandLine(), "--accept-data-loss needs --resume.");
-        }
+        require(
+                Files.isDirectory(directory) && Files.isWritable(directory),
+                directory + " is not a writable directory. Choose another with --buffer.");
+        require(resume || !acceptDataLoss, "--accept-data-loss needs --resume.");
         NodeAccess sourceAccess = waits.watch(sourceOptions.access(source.tls()));
         NodeAccess targetAccess = waits.watch(tls.access(login));
         // Report a mistyped number even if no coordinator responds.
@@ -142,8 +140,7 @@ public final class ImportCommand extends ClientCommand {
                 directory,
                 terminal::message);
         Import running = new Import(options, target(data, targetAccess));
-        Optional<String> compared =
-                verify && !cutOver && !resume ? output.call(terminal, running::compareOnly) : Optional.empty();
+        Optional<String> compared = verify && !cutOver && !resume ? send(running::compareOnly) : Optional.empty();
         if (compared.isPresent()) {
             terminal.line(output.json() ? Json.write(Map.of("verified", compared.get())) : compared.get());
             return;
@@ -153,14 +150,10 @@ public final class ImportCommand extends ClientCommand {
         } else {
             CutOverPrompt.onStandardInput(terminal::message).start(running::cutOver);
         }
-        print(
-                terminal,
-                data,
-                output.call(
-                        terminal, () -> running.run(new ImportPlan(resume, acceptDataLoss, verify, skipModuleData))));
+        print(data, send(() -> running.run(new ImportPlan(resume, acceptDataLoss, verify, skipModuleData))));
     }
 
-    private void print(Terminal terminal, DataScope data, Import.Result result) {
+    private void print(DataScope data, Import.Result result) {
         if (output.json()) {
             terminal.line(Json.write(Map.of(
                     "copied", result.keys(),
@@ -212,6 +205,76 @@ public final class ImportCommand extends ClientCommand {
             } catch (IllegalArgumentException e) {
                 throw new TypeConversionException(e.getMessage());
             }
+        }
+    }
+
+    /** The flags for connecting to the source of an import. */
+    static final class SourceOptions {
+        private static final String PASSWORD_VARIABLE = "SLOTKEEPER_SOURCE_PASSWORD";
+
+        @Option(
+                names = "--source-user",
+                paramLabel = "USER",
+                description = "ACL user on the source. Default: the default user.")
+        String sourceUser;
+
+        @Option(
+                names = "--source-password-file",
+                paramLabel = "FILE",
+                description = "File with the source's password. Default: " + PASSWORD_VARIABLE + ", if set.")
+        Path sourcePasswordFile;
+
+        @Option(
+                names = "--source-ca-file",
+                paramLabel = "FILE",
+                description =
+                        "CA certificates (PEM) for rediss://. Default: Java's trust store, with host name verification.")
+        Path sourceCaFile;
+
+        @Option(
+                names = "--source-cert-file",
+                paramLabel = "FILE",
+                description = "Client certificate (PEM) for the source.")
+        Path sourceCertFile;
+
+        @Option(
+                names = "--source-key-file",
+                paramLabel = "FILE",
+                description = "Unencrypted private key (PEM) for --source-cert-file.")
+        Path sourceKeyFile;
+
+        @Option(
+                names = "--sentinel-name",
+                paramLabel = "NAME",
+                description = "Master name, if the Sentinel monitors several.")
+        String sentinelName;
+
+        @Option(
+                names = "--source-keyspace-events",
+                fallbackValue = "true",
+                description = "Confirms that notify-keyspace-events is KA on a source that blocks PSYNC and CONFIG.")
+        boolean sourceKeyspaceEvents;
+
+        @Option(
+                names = "--writers-stopped",
+                fallbackValue = "true",
+                description = "Confirms that all writers stop before the cutover, for a source that blocks CONFIG.")
+        boolean writersStopped;
+
+        NodeAccess access(boolean encrypted) {
+            Optional<String> password = SecretFile.read(
+                    "password", "--source-password-file", sourcePasswordFile, System.getenv(PASSWORD_VARIABLE));
+            Optional<SSLContext> context = encrypted
+                    ? Optional.of(ClientTls.context("rediss://", sourceCaFile, sourceCertFile, sourceKeyFile))
+                    : Optional.empty();
+            return new NodeAccess(
+                    new RedisAccess(Optional.ofNullable(sourceUser), password, Optional.empty()),
+                    context,
+                    sourceCaFile == null);
+        }
+
+        ImportOptions.Managed managed() {
+            return new ImportOptions.Managed(sourceKeyspaceEvents, writersStopped);
         }
     }
 }

@@ -1,11 +1,8 @@
 package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.commandline.ExitCode;
-import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.resp.DatabaseKey;
 import io.slotkeeper.transfer.lostwrites.ApplyPlan;
 import io.slotkeeper.transfer.lostwrites.ApplyPlan.Action;
@@ -23,7 +20,6 @@ import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** {@code slotkeeper lost-writes apply}. */
 @Command(
@@ -61,21 +57,18 @@ public final class LostWritesApplyCommand extends LostWritesCommand {
     RedisTlsOptions tls;
 
     @Override
-    void run(CoordinatorClient client, Terminal terminal, JsonNode summary) throws IOException {
-        if ("".equals(prefix)) {
-            throw new ParameterException(spec.commandLine(), "--prefix must not be empty.");
-        }
+    void run(JsonNode summary) throws IOException {
+        require(!"".equals(prefix), "--prefix must not be empty.");
         LostWritesRecord record = LostWritesRecord.download(client, summary);
-        ApplyPlan result = apply(client, terminal, record);
+        ApplyPlan result = apply(record);
         Json.elements(summary.path("gaps"))
                 .forEach(gap -> terminal.message("Warning: the record is incomplete: " + Json.text(gap) + "."));
         String apply = "`slotkeeper lost-writes apply " + record.id();
         if (!result.steps(Action.REFUSE).isEmpty()) {
-            throw new CommandFailure(ExitCode.FAILED, "Some of the requested keys cannot be written.");
+            throw CommandFailure.failed("Some of the requested keys cannot be written.");
         } else if (!result.steps(Action.LEAVE).isEmpty()) {
             if (!dryRun && overwrite.isEmpty() && prefix == null) {
-                throw new CommandFailure(
-                        ExitCode.FAILED,
+                throw CommandFailure.failed(
                         "Nothing was changed, because only the application knows which value is right. " + apply
                                 + " --prefix lost:` copies the saved values to new keys. " + apply
                                 + " --overwrite PATTERN` replaces the keys that match.");
@@ -87,9 +80,8 @@ public final class LostWritesApplyCommand extends LostWritesCommand {
         }
     }
 
-    private ApplyPlan apply(CoordinatorClient client, Terminal terminal, LostWritesRecord record) throws IOException {
-        boolean group = Json.elements(Json.parse(client.get("/v1/slots")).path("shards"))
-                .anyMatch(shard -> Json.text(shard.path("mode")).equals("standalone"));
+    private ApplyPlan apply(LostWritesRecord record) throws IOException {
+        boolean group = StatusView.hasGroups(client.read("/v1/slots"));
         DataScope target = DataScope.select(client, Optional.of(record.shard()).filter(name -> group));
         ApplyPlan.Request request = new ApplyPlan.Request(
                 match.keys(),
@@ -101,19 +93,19 @@ public final class LostWritesApplyCommand extends LostWritesCommand {
             ApplyPlan plan = reapplier.plan();
             if (!dryRun && !yes && !plan.steps(Action.OVERWRITE, Action.COPY).isEmpty()) {
                 terminal.message(counts(plan, true));
-                confirm(terminal, false, "Type yes to write them:");
+                confirm("Type yes to write them:");
             }
             ApplyPlan result = dryRun ? plan : reapplier.execute(plan);
             List<Step> shown = dryRun
                     ? result.steps(Action.OVERWRITE, Action.COPY, Action.LEAVE, Action.REFUSE)
                     : result.steps(Action.LEAVE, Action.REFUSE);
             Map<DatabaseKey, String> current = reapplier.previews(shown);
-            output.print(terminal, () -> json(record, result, shown, current), (screen, json) -> {
+            print(() -> json(record, result, shown, current), json -> {
                 Json.elements(json.path("conflicts"))
-                        .forEach(key -> screen.line(Json.text(key.path("key")) + ": " + Json.text(key.path("reason"))
+                        .forEach(key -> terminal.line(Json.text(key.path("key")) + ": " + Json.text(key.path("reason"))
                                 + "\n  saved: " + key.path("saved").asText()
                                 + "\n  now:   " + key.path("current").asText()));
-                screen.line(counts(result, dryRun));
+                terminal.line(counts(result, dryRun));
             });
             return result;
         }

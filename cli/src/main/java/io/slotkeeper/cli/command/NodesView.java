@@ -8,6 +8,7 @@ import io.slotkeeper.commandline.Table;
 import io.slotkeeper.commandline.Terminal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Formats the response of {@code GET /v1/nodes} as a table. */
 public final class NodesView {
@@ -56,7 +57,7 @@ public final class NodesView {
         if (node.has("inSync") && node.path("priority").asInt(1) != 0) {
             parts.add(node.path("inSync").asBoolean() ? "in sync" : "not in sync");
         }
-        ReplicationView.priority(node).ifPresent(priority -> parts.add("priority " + priority));
+        StatusView.priority(node).ifPresent(priority -> parts.add("priority " + priority));
         return Cell.of(String.join(", ", parts), problem.isEmpty() ? Style.PLAIN : Style.WARNING);
     }
 
@@ -66,7 +67,7 @@ public final class NodesView {
     }
 
     private static Cell process(JsonNode node) {
-        String state = Json.text(node.path("process")).toLowerCase(java.util.Locale.ROOT);
+        String state = Json.text(node.path("process")).toLowerCase(Locale.ROOT);
         return Cell.of(state, state.equals("up") ? Style.GOOD : Style.BAD);
     }
 

@@ -1,23 +1,23 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.admin.CoordinatorClient;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.ProblemException;
-import io.slotkeeper.commandline.Terminal;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** Base class of commands that start an operation and follow it until it completes. */
-abstract class OperationCommand extends ClientCommand {
+/** The commands that start an operation and follow it until it completes. Those that migrate slots are in {@link SlotOperationCommand}. */
+public abstract class OperationCommand extends ClientCommand {
     /** The refusal for a node whose agent has just started and has not registered it yet. */
     private static final String NOT_REGISTERED = "NODE_NOT_REGISTERED";
 
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(15);
+
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(300);
 
     @Option(names = "--dry-run", fallbackValue = "true", description = "Only shows what would be done.")
@@ -26,52 +26,49 @@ abstract class OperationCommand extends ClientCommand {
     @Option(names = "--detach", fallbackValue = "true", description = "Starts the operation without waiting for it.")
     boolean detach;
 
-    /** Returns the operation's {@code kind} in the REST API. */
-    abstract String kind();
+    /** Returns a request for an operation of this {@code kind} in the REST API. */
+    static ObjectNode request(String kind) {
+        return Json.object().put("kind", kind);
+    }
 
-    /** Adds the command's own fields to the request. */
-    abstract void addFields(Map<String, Object> request);
+    static ObjectNode withNodes(ObjectNode request, List<String> nodes) {
+        return nodes.isEmpty() ? request : request.putPOJO("nodes", nodes);
+    }
 
     /** Returns how much longer than usual the leader may take to plan the operation. */
     Duration planningTime() {
         return Duration.ZERO;
     }
 
-    /** Returns one request per operation that the command starts, in execution order. */
-    List<Map<String, Object>> requests() {
-        Map<String, Object> request = new LinkedHashMap<>();
-        request.put("kind", kind());
-        addFields(request);
-        return List.of(request);
-    }
-
-    @Override
-    final void run(CoordinatorClient client, Terminal terminal) {
-        // Start all operations before following any, so that they all run even if this command exits.
+    /** Starts all operations before following any, so that they all run even if this command exits. */
+    final void execute(ObjectNode... requests) {
         List<String> started = new ArrayList<>();
-        for (Map<String, Object> request : requests()) {
-            if (dryRun) {
-                request.put("dryRun", true);
-            }
-            started.add(output.call(terminal, () -> start(client, Json.write(request))));
-            printWarnings(terminal, Json.parse(started.get(started.size() - 1)));
+        for (ObjectNode request : requests) {
+            started.add(send(() -> start(dryRun ? request.put("dryRun", true) : request)));
+            printWarnings(Json.parse(started.getLast()));
         }
+        OperationFollower follower = new OperationFollower(client, terminal, output, OperationFollower.RETRY_TIMEOUT);
         for (String answer : dryRun ? List.of(OperationView.mergePlans(started)) : started) {
-            output.print(terminal, () -> followIfRunning(client, terminal, answer), OperationView::print);
+            print(
+                    () -> dryRun || detach || OperationView.isNothingToDo(answer) ? answer : follower.follow(answer),
+                    operation -> OperationView.print(terminal, operation));
         }
     }
 
-    private String followIfRunning(CoordinatorClient client, Terminal terminal, String answer) {
-        boolean skipFollowing = dryRun || detach || OperationView.isNothingToDo(answer);
-        return skipFollowing ? answer : new OperationFollower(client, terminal, output).follow(answer);
-    }
-
-    private String start(CoordinatorClient client, String request) {
+    private String start(ObjectNode request) {
         long deadline = System.nanoTime() + REGISTRATION_TIMEOUT.toNanos();
         while (true) {
             try {
-                return post(client, request);
+                return client.post("/v1/operations", request, ELECTION_ALLOWANCE.plus(planningTime()));
             } catch (ProblemException e) {
+                if (e.code().equals(OperationView.NOTHING_TO_DO)) {
+                    // The cluster is already in the requested state, which counts as a completed operation.
+                    return Json.write(request(request.path("kind").asText())
+                            .put("state", "done")
+                            .put("code", e.code())
+                            .put("reason", e.detail())
+                            .putPOJO("moves", List.of()));
+                }
                 if (!e.code().equals(NOT_REGISTERED) || System.nanoTime() - deadline > 0) {
                     throw e;
                 }
@@ -81,28 +78,57 @@ abstract class OperationCommand extends ClientCommand {
         }
     }
 
-    private String post(CoordinatorClient client, String request) {
-        try {
-            return client.post("/v1/operations", request, ELECTION_ALLOWANCE.plus(planningTime()));
-        } catch (ProblemException e) {
-            if (!e.code().equals(OperationView.NOTHING_TO_DO)) {
-                throw e;
-            }
-            return nothingToDo(e);
+    @Command(
+            name = "add-replica",
+            description = "Adds spare nodes to a shard as replicas, and waits for their full sync.")
+    public static final class AddReplicaCommand extends OperationCommand {
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "SHARD",
+                description = "Shard to add the replicas to. Default: the shard with the fewest replicas.")
+        String shard;
+
+        @Option(
+                names = "--nodes",
+                paramLabel = "AGENT",
+                split = ",",
+                description = "Comma-separated agent names or node IDs. Default: the best-placed spare node.")
+        List<String> nodes = List.of();
+
+        @Override
+        void run() {
+            execute(withNodes(request("add-replica").put("shard", shard), nodes));
         }
     }
 
-    /**
-     * Builds a completed operation from a {@code NOTHING_TO_DO} refusal. The cluster is already in the requested state,
-     * which is not a failure.
-     */
-    private String nothingToDo(ProblemException refusal) {
-        Map<String, Object> operation = new LinkedHashMap<>();
-        operation.put("kind", kind());
-        operation.put("state", "done");
-        operation.put("code", refusal.code());
-        operation.put("reason", refusal.detail());
-        operation.put("moves", List.of());
-        return Json.write(operation);
+    @Command(
+            name = "remove-replica",
+            description = "Removes replicas from their shards and flushes their data. The nodes are reused only"
+                    + " when named explicitly.")
+    public static final class RemoveReplicaCommand extends OperationCommand {
+        @Parameters(arity = "1..*", paramLabel = "NODE", description = "Agent names or node IDs of the replicas.")
+        List<String> nodes;
+
+        @Override
+        void run() {
+            execute(withNodes(request("remove-replica"), nodes));
+        }
+    }
+
+    @Command(
+            name = "forget",
+            description =
+                    "Removes permanently lost nodes from the cluster and its node list. Their agents must be stopped.")
+    public static final class ForgetCommand extends OperationCommand {
+        @Parameters(
+                arity = "1..*",
+                paramLabel = "NODE",
+                description = "Agent names or node IDs of replicas or spare nodes.")
+        List<String> nodes;
+
+        @Override
+        void run() {
+            execute(withNodes(request("forget-node"), nodes));
+        }
     }
 }

@@ -9,34 +9,21 @@ import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.core.operation.Shortfall;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import org.jline.terminal.TerminalBuilder;
+import org.jline.terminal.spi.SystemStream;
 import org.jline.utils.Signals;
 
 /**
  * Follows an operation until it completes. The coordinators run the operation independently of this command, so every
  * message about an early exit states that the operation continues.
  */
-final class OperationFollower {
+record OperationFollower(CoordinatorClient client, Terminal terminal, OutputOptions output, Duration retryTimeout) {
     /**
      * How long to retry while no coordinator responds. It is longer than a coordinator restart or a leader election.
      */
-    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
-
-    private final CoordinatorClient client;
-    private final Terminal terminal;
-    private final OutputOptions output;
-    private final Duration retryTimeout;
-
-    OperationFollower(CoordinatorClient client, Terminal terminal, OutputOptions output) {
-        this(client, terminal, output, RETRY_TIMEOUT);
-    }
-
-    /** Creates a follower that retries for the given time while no coordinator responds. */
-    OperationFollower(CoordinatorClient client, Terminal terminal, OutputOptions output, Duration retryTimeout) {
-        this.client = client;
-        this.terminal = terminal;
-        this.output = output;
-        this.retryTimeout = retryTimeout;
-    }
+    static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * Blocks until the operation is done.
@@ -79,11 +66,9 @@ final class OperationFollower {
             }
             if (state.equals("done") || state.equals("aborted") || state.equals("paused")) {
                 progress.close();
-                output.show(terminal, latest, OperationView::print);
-                throw new CommandFailure(
-                        ExitCode.FAILED,
-                        "Operation " + id + " is " + OperationView.state(operation) + ": "
-                                + Json.text(operation.path("reason")));
+                output.show(terminal, latest, answer -> OperationView.print(terminal, answer));
+                throw CommandFailure.failed("Operation " + id + " is " + OperationView.state(operation) + ": "
+                        + Json.text(operation.path("reason")));
             }
             ClientCommand.sleepBeforePoll("Interrupted.");
         }
@@ -117,5 +102,37 @@ final class OperationFollower {
     private static String stillRunningMessage(String id) {
         return "Operation " + id + " continues in the background. Run `slotkeeper operations " + id
                 + " --follow` to watch it again.";
+    }
+
+    /**
+     * Supplies the terminal width in columns. The width can change at any time, but querying it starts a process on some
+     * JDKs, so the result is cached for a few seconds. This class does not open the terminal, because that would take
+     * signals and keystrokes away from the command.
+     */
+    private static final class ScreenWidth implements IntSupplier {
+        /** Used when the terminal does not report its width. */
+        private static final int DEFAULT_COLUMNS = 80;
+
+        private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+        private int columns;
+        private long queriedNanos;
+
+        @Override
+        public int getAsInt() {
+            if (columns == 0 || System.nanoTime() - queriedNanos > CACHE_NANOS) {
+                columns = queryWidth();
+                queriedNanos = System.nanoTime();
+            }
+            return columns;
+        }
+
+        private static int queryWidth() {
+            return TerminalBuilder.builder().getProviders(null, new IllegalStateException("no terminal")).stream()
+                    .mapToInt(provider -> provider.systemStreamWidth(SystemStream.Output))
+                    .filter(width -> width > 0)
+                    .findFirst()
+                    .orElse(DEFAULT_COLUMNS);
+        }
     }
 }

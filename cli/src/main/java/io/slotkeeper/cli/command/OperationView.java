@@ -55,7 +55,7 @@ final class OperationView {
         Table moves = answer.path("dryRun").asBoolean() ? movesWithSizes(answer) : moves(answer);
         terminal.block(moves.isEmpty() ? "" : moves.render(terminal.ansi()));
         if (answer.has("memory")) {
-            MemoryBalanceView.print(terminal, answer.path("memory"));
+            printMemory(terminal, answer.path("memory"));
         }
         Json.elements(answer.path("problems"))
                 .forEach(problem -> terminal.line(terminal.paint(Style.WARNING, Json.text(problem.path("text")))));
@@ -193,5 +193,49 @@ final class OperationView {
             case "running" -> Style.PLAIN;
             default -> Style.WARNING;
         };
+    }
+
+    /** Prints the effect of a rebalance by memory, for a dry run. */
+    private static void printMemory(Terminal terminal, JsonNode memory) {
+        terminal.line("");
+        terminal.block(shards(memory).render(terminal.ansi()));
+        terminal.line("Data to move: " + bytes(memory, "bytesToMove") + ". Differences of up to "
+                + bytes(memory, "toleranceBytes") + " per shard are tolerated.");
+        for (JsonNode slot : memory.path("oversizedSlots")) {
+            warn(
+                    terminal,
+                    "Slot " + Json.text(slot.path("slot")) + " on shard " + Json.text(slot.path("shard")) + " holds "
+                            + bytes(slot, "bytes") + " and is too large to help: a slot cannot be split.");
+        }
+        Json.elements(memory.path("shards"))
+                .filter(shard -> shard.path("limitedByMaxmemory").asBoolean())
+                .forEach(shard -> warn(
+                        terminal,
+                        "Shard " + Json.text(shard.path("shard"))
+                                + " stays below its share because of its maxmemory."));
+    }
+
+    private static Table shards(JsonNode memory) {
+        Table table = new Table(
+                "SHARD", "WEIGHT>", "MEMORY BEFORE>", "MEMORY AFTER>", "SLOTS BEFORE>", "SLOTS AFTER>", "MEASURED BY");
+        for (JsonNode shard : memory.path("shards")) {
+            table.row(
+                    Cell.of(Json.text(shard.path("shard"))),
+                    Cell.of(Json.text(shard.path("weight")).replaceFirst("\\.0$", "")),
+                    Cell.of(bytes(shard, "bytesBefore")),
+                    Cell.of(bytes(shard, "bytesAfter")),
+                    Cell.of(Json.text(shard.path("slotsBefore"))),
+                    Cell.of(Json.text(shard.path("slotsAfter"))),
+                    Cell.of(Json.text(shard.path("method"))));
+        }
+        return table;
+    }
+
+    private static String bytes(JsonNode json, String field) {
+        return Units.bytes(json.path(field).asLong(-1));
+    }
+
+    private static void warn(Terminal terminal, String text) {
+        terminal.line(terminal.paint(Style.WARNING, text));
     }
 }

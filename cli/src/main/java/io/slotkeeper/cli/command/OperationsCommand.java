@@ -1,14 +1,10 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.config.CountConverter;
-import io.slotkeeper.commandline.Terminal;
-import java.util.Map;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 
@@ -50,36 +46,32 @@ public final class OperationsCommand extends ClientCommand {
     }
 
     @Override
-    void run(CoordinatorClient client, Terminal terminal) {
-        if (id == null && action != null) {
-            throw new ParameterException(
-                    spec.commandLine(), "Missing operation ID. `slotkeeper operations` lists the IDs.");
-        }
+    void run() {
+        require(id != null || action == null, "Missing operation ID. `slotkeeper operations` lists the IDs.");
         if (id == null) {
-            output.print(
-                    terminal,
-                    () -> client.get("/v1/operations"),
-                    (screen, answer) -> OperationView.printAll(
-                            screen, answer, StatusView.hasGroups(Json.parse(client.get("/v1/slots")))));
+            show(
+                    "/v1/operations",
+                    answer -> OperationView.printAll(terminal, answer, StatusView.hasGroups(client.read("/v1/slots"))));
         } else {
-            output.print(terminal, () -> sendRequest(client, terminal), OperationView::print);
+            print(this::sendRequest, answer -> OperationView.print(terminal, answer));
         }
     }
 
-    private String sendRequest(CoordinatorClient client, Terminal terminal) {
+    private String sendRequest() {
         String path = "/v1/operations/" + id;
         if (action == null) {
             return client.get(path);
         }
         if (isRequested("--follow", action.follow)) {
-            return new OperationFollower(client, terminal, output).follow(client.get(path));
+            return new OperationFollower(client, terminal, output, OperationFollower.RETRY_TIMEOUT)
+                    .follow(client.get(path));
         }
         if (isRequested("--abort", action.abort)) {
             return client.delete(path, ELECTION_ALLOWANCE);
         }
         if (isRequested("--throttle", action.throttle != null)) {
             return client.post(
-                    path + "/throttle", Json.write(Map.of("keysPerSecond", action.throttle)), ELECTION_ALLOWANCE);
+                    path + "/throttle", Json.object().put("keysPerSecond", action.throttle), ELECTION_ALLOWANCE);
         }
         return client.post(
                 path + (isRequested("--pause", action.pause) ? "/pause" : "/resume"), "{}", ELECTION_ALLOWANCE);

@@ -2,12 +2,9 @@ package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
-import io.slotkeeper.admin.ProblemException;
-import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.Terminal;
 import java.util.Locale;
-import java.util.function.BiConsumer;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -32,47 +29,12 @@ public final class OutputOptions {
         return format == Format.JSON;
     }
 
-    /**
-     * Sends a request and prints the response in the selected format. With JSON output, a problem document is printed
-     * too.
-     */
-    void print(Terminal terminal, Supplier<String> request, BiConsumer<Terminal, JsonNode> human) {
-        show(terminal, call(terminal, request), human);
-    }
-
-    /**
-     * Sends a request and returns the response without printing it. With JSON output, a problem document is printed.
-     */
-    <T> T call(Terminal terminal, Supplier<T> request) {
-        try {
-            return request.get();
-        } catch (ProblemException e) {
-            throw reported(terminal, e);
-        }
-    }
-
-    /** Runs requests that print their own result. With JSON output, a problem document is printed. */
-    void run(Terminal terminal, Runnable requests) {
-        try {
-            requests.run();
-        } catch (ProblemException e) {
-            throw reported(terminal, e);
-        }
-    }
-
-    private CommandFailure reported(Terminal terminal, ProblemException problem) {
-        if (json()) {
-            terminal.line(problem.body().stripTrailing());
-        }
-        return new CommandFailure(problem.exitCode(), problem.getMessage(), problem);
-    }
-
     /** Prints a response in the selected format. */
-    void show(Terminal terminal, String body, BiConsumer<Terminal, JsonNode> human) {
+    void show(Terminal terminal, String body, Consumer<JsonNode> human) {
         if (json()) {
             terminal.line(body.stripTrailing());
         } else {
-            human.accept(terminal, Json.parse(body));
+            human.accept(Json.parse(body));
         }
     }
 

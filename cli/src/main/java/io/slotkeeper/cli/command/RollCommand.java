@@ -1,12 +1,10 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.commandline.DurationConverter;
 import io.slotkeeper.commandline.StopSignal;
 import io.slotkeeper.commandline.Style;
-import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.procedures.roll.Roll;
 import io.slotkeeper.procedures.roll.RollReport;
 import io.slotkeeper.procedures.roll.RollSettings;
@@ -21,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** {@code slotkeeper roll}. */
 @Command(
@@ -132,9 +129,9 @@ public final class RollCommand extends ClientCommand {
     }
 
     @Override
-    void run(CoordinatorClient client, Terminal terminal) {
-        RollSettings settings = settings(terminal);
-        Roll roll = output.call(terminal, () -> new Roll(client, settings, terminal));
+    void run() {
+        RollSettings settings = settings();
+        Roll roll = send(() -> new Roll(client, settings, terminal));
         RollReport report = dryRun ? roll.dryRun() : roll.run(StopSignal.listen());
         if (output.json()) {
             terminal.line(Json.write(report.json(dryRun)));
@@ -152,12 +149,12 @@ public final class RollCommand extends ClientCommand {
         }
     }
 
-    private RollSettings settings(Terminal terminal) {
+    private RollSettings settings() {
         require(command != null || resume, "--exec is missing. Give the command that restarts one node.");
-        require(!resume || !startOver, "--resume and --start-over cannot be combined. Use only one of them.");
+        refuseCombination(resume && startOver, "--resume and --start-over");
         require(timeout.compareTo(MIN_TIMEOUT) >= 0, "--timeout must be at least 1s.");
         require(restartTimeout.compareTo(MIN_TIMEOUT) >= 0, "--restart-timeout must be at least 1s.");
-        require(parallel == 1 || !perHost, "--parallel and --per-host cannot be combined. Use only one of them.");
+        refuseCombination(parallel != 1 && perHost, "--parallel and --per-host");
         // An unset shell variable must not select all nodes.
         require(
                 (shard == null || shard.matches("[^,]+(,[^,]+)*")) && !"".equals(zone),
@@ -168,7 +165,7 @@ public final class RollCommand extends ClientCommand {
                 resume ? Start.RESUME : startOver ? Start.OVER : Start.AUTOMATIC,
                 allowDowntime,
                 parallel,
-                () -> yes || !Prompt.isInteractive() || Prompt.confirms(terminal, "Type yes to continue."),
+                () -> yes || !isInteractive() || confirms("Type yes to continue."),
                 new Timeouts(
                         timeout,
                         restartTimeout,
@@ -177,11 +174,5 @@ public final class RollCommand extends ClientCommand {
                         STEADY),
                 Optional.ofNullable(stateFile),
                 environment);
-    }
-
-    private void require(boolean condition, String message) {
-        if (!condition) {
-            throw new ParameterException(spec.commandLine(), message);
-        }
     }
 }

@@ -4,10 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.ProblemException;
-import io.slotkeeper.cli.command.SiteViews.View;
 import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.commandline.ExitCode;
-import io.slotkeeper.commandline.Terminal;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +29,9 @@ import picocli.CommandLine.Parameters;
         description =
                 "Makes the site of a zone serve all shards or groups, even if the other site and its coordinators are lost."
                         + " While both sites run, it loses nothing. It can be repeated.")
-public final class SitePromoteCommand extends ClientCommand {
+public final class SitePromoteCommand extends SiteCommand {
     private static final int PARALLEL_SHARDS = 16;
     private static final Duration RETRY_TIME = Duration.ofSeconds(30);
-    private static final int FORBIDDEN = 403;
 
     @Parameters(paramLabel = "ZONE", description = "The standby zone, or any zone of the first site to move back.")
     String zone;
@@ -52,67 +49,62 @@ public final class SitePromoteCommand extends ClientCommand {
     boolean yes;
 
     @Override
-    void run(CoordinatorClient client, Terminal terminal) {
-        SiteViews views = SiteViews.read(client, Optional.of(zone));
-        Optional<View> own = views.inSiteOf(zone);
-        View serving = own.filter(view -> !view.text("otherRole").equals("active")
-                        || views.active().isEmpty())
-                .or(views::active)
-                .orElseThrow(SiteViews::noLeader);
+    void run() {
+        askLeaders(zone);
+        Optional<View> own = ownLeader();
+        View serving = own.filter(view -> !view.text("otherRole").equals("active") || active().isEmpty())
+                .or(this::active)
+                .orElseThrow(SiteCommand::noLeader);
         requireSite(serving);
         terminal.message(serving.table().render(terminal.ansi()).stripTrailing());
-        boolean mayLose = warnOfLoss(serving, terminal);
+        boolean mayLose = warnOfLoss(serving);
         if (dryRun) {
-            output.print(
-                    terminal,
-                    () -> Json.write(serving.json()),
-                    (out, _) -> out.line("This was a dry run. Nothing was changed."));
+            print(() -> Json.write(serving.json()), _ -> terminal.line("This was a dry run. Nothing was changed."));
             return;
         }
-        if (mayLose
-                && !yes
-                && !(Prompt.isInteractive()
-                        && Prompt.confirms(terminal, "Type yes if no client can write to the other site."))) {
-            throw new CommandFailure(
-                    ExitCode.FAILED, "Nothing was changed. Make sure that the other site is cut off, and add --yes.");
+        if (mayLose && !yes && !confirms("Type yes if no client can write to the other site.")) {
+            throw CommandFailure.failed(
+                    "Nothing was changed. Make sure that the other site is cut off, and add --yes.");
         }
         if (!serving.isActive()) {
             retry(() -> serving.perform("activate"));
             terminal.message("The coordinators of this site are active.");
         }
         retry(() -> serving.declare(serving.secondSite()));
-        promoteShards(serving, terminal);
+        promoteShards(serving);
         if (own.isPresent() && !own.get().text("site").equals(serving.text("site"))) {
             retry(() -> serving.perform("retire"));
             retry(() -> own.get().perform("activate"));
             terminal.message("The coordinators of this site are active.");
         } else if (own.isEmpty() && serving.json().path("twoGroups").asBoolean()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
+            throw CommandFailure.failed(
                     "The primaries have moved, but no leader of that site's coordinators answers. Start them, and repeat this command.");
         }
-        output.print(
-                terminal,
+        print(
                 () -> own.orElse(serving).client().get("/v1/site"),
-                (out, _) -> out.line("The site of zone " + zone + " serves all "
+                _ -> terminal.line("The site of zone " + zone + " serves all "
                         + serving.shards().size() + " shards or groups."));
     }
 
+    /** Returns the leader of the coordinators in the site that the zone belongs to. */
+    private Optional<View> ownLeader() {
+        return leaders.stream()
+                .filter(view -> view.text("site").isEmpty()
+                        ? !view.secondSite().equals(zone)
+                        : view.text("site").equals(zone))
+                .findFirst();
+    }
+
     private void requireSite(View view) {
-        if (view.secondSite().isEmpty()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED, "There is no standby site: no zone has only standbys, and one of each shard.");
-        }
-        if (Json.parse(view.client().get("/v1/nodes")).findValuesAsText("zone").stream()
-                .noneMatch(zone::equals)) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
+        requireSecondSite(view);
+        if (view.client().read("/v1/nodes").findValuesAsText("zone").stream().noneMatch(zone::equals)) {
+            throw CommandFailure.failed(
                     "No node is in zone '" + zone + "'. The second site is " + view.secondSite() + ".");
         }
     }
 
     /** Returns whether writes may be lost. */
-    private static boolean warnOfLoss(View view, Terminal terminal) {
+    private boolean warnOfLoss(View view) {
         long forced = view.shards().stream()
                 .filter(shard ->
                         mustMove(shard) && !shard.path("primaryReachable").asBoolean())
@@ -139,33 +131,32 @@ public final class SitePromoteCommand extends ClientCommand {
         return !shard.path("primary").equals(shard.path("successor"));
     }
 
-    private void promoteShards(View view, Terminal terminal) {
+    private void promoteShards(View view) {
         List<String> failed = view.shards().stream()
                 .filter(SitePromoteCommand::mustMove)
-                .gather(Gatherers.mapConcurrent(PARALLEL_SHARDS, shard -> promote(view.client(), shard, terminal)))
+                .gather(Gatherers.mapConcurrent(PARALLEL_SHARDS, shard -> promote(view.client(), shard)))
                 .flatMap(Optional::stream)
                 .toList();
         if (!failed.isEmpty()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
+            throw CommandFailure.failed(
                     "Not promoted: " + String.join(", ", failed) + ". Fix the causes above, and repeat this command.");
         }
     }
 
     /** Returns the shard's ID if it was not promoted. */
-    private static Optional<String> promote(CoordinatorClient client, JsonNode shard, Terminal terminal) {
+    private Optional<String> promote(CoordinatorClient leader, JsonNode shard) {
         String id = Json.text(shard.path("id"));
         String successor = Json.text(shard.path("successor"));
         boolean planned = shard.path("primaryReachable").asBoolean();
         try {
             if (successor.isEmpty()) {
-                throw new CommandFailure(ExitCode.FAILED, Json.text(shard.path("problem")));
+                throw CommandFailure.failed(Json.text(shard.path("problem")));
             }
             String body = Json.write(planned ? Map.of("to", successor) : Map.of("to", successor, "force", true));
             retry(() -> {
-                if (!Json.text(Json.parse(client.get("/v1/nodes/" + successor)).path("role"))
+                if (!Json.text(leader.read("/v1/nodes/" + successor).path("role"))
                         .equals("primary")) {
-                    client.post("/v1/shards/" + id + (planned ? "/switchover" : "/failover"), body, RETRY_TIME);
+                    leader.post("/v1/shards/" + id + (planned ? "/switchover" : "/failover"), body, RETRY_TIME);
                 }
             });
             terminal.message(id + ": " + successor + " is the primary.");
@@ -184,7 +175,7 @@ public final class SitePromoteCommand extends ClientCommand {
                 request.run();
                 return;
             } catch (ProblemException e) {
-                if (e.status() <= FORBIDDEN || System.nanoTime() - deadline > 0) {
+                if (e.status() <= HttpURLConnection.HTTP_FORBIDDEN || System.nanoTime() - deadline > 0) {
                     throw e;
                 }
                 sleepBeforePoll("Interrupted. Repeat this command to continue.");

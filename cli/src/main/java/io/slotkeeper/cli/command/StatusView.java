@@ -7,9 +7,11 @@ import io.slotkeeper.commandline.Style;
 import io.slotkeeper.commandline.Table;
 import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.commandline.TextWrap;
+import io.slotkeeper.core.protocol.NodeCondition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Formats the response of {@code GET /v1/status} as text and a table. */
@@ -19,7 +21,7 @@ public final class StatusView {
     static void print(Terminal terminal, JsonNode status) {
         terminal.block(summary(terminal, status, Table.MAX_WIDTH)
                 + shards(status).render(terminal.ansi())
-                + ReplicationView.of(terminal, status));
+                + replication(terminal, status));
     }
 
     /** Returns the cluster summary: two or more lines, each ending with a line break. */
@@ -37,12 +39,22 @@ public final class StatusView {
                 + (status.has("standby")
                         ? terminal.paint(
                                         status.path("standby").path("ready").asBoolean() ? Style.GOOD : Style.WARNING,
-                                        SiteViews.summary(status.path("standby")))
+                                        standby(status.path("standby")))
                                 + "\n"
                         : "")
                 + Json.elements(status.path("pauses"))
                         .map(pause -> terminal.paint(Style.WARNING, pause(pause, hasGroups(status))) + "\n")
                         .collect(Collectors.joining());
+    }
+
+    /** Describes the field {@code standby} of an answer in one line. */
+    static String standby(JsonNode standby) {
+        List<String> problems =
+                Json.elements(standby.path("problems")).map(JsonNode::asText).toList();
+        return standby.path("ready").asBoolean()
+                ? "standby site: ready, at most "
+                        + Units.bytes(standby.path("maxLagBytes").asLong()) + " behind"
+                : "standby site: not ready: " + String.join("; ", problems);
     }
 
     private static String pause(JsonNode pause, boolean groups) {
@@ -53,14 +65,9 @@ public final class StatusView {
                 + (reason.isEmpty() ? "" : ", " + reason);
     }
 
-    /** Returns whether the coordinators manage groups, or expect to. */
-    static boolean isStandalone(JsonNode status) {
-        return Json.text(status.path("mode")).equals("standalone");
-    }
-
     /** Returns whether a status or a slot map lists groups. */
     static boolean hasGroups(JsonNode answer) {
-        return isStandalone(answer.path("shards").path(0));
+        return Json.isStandalone(answer.path("shards").path(0));
     }
 
     /** Returns a table with one row per shard or group. The groups with problems come first. */
@@ -77,8 +84,7 @@ public final class StatusView {
                 cells.add(Cell.of(Json.slotCount(shard.path("slots"))));
             }
             cells.add(Cell.of(Json.address(shard.path("primary"))));
-            cells.add(Cell.of(
-                    Json.elements(shard.path("replicas")).map(Json::address).collect(Collectors.joining(" "))));
+            cells.add(replicas(shard));
             cells.add(Cell.of(Units.bytes(shard.path("maxLagBytes").asLong(-1))));
             cells.add(findings(shard));
             table.row(cells.toArray(Cell[]::new));
@@ -106,11 +112,59 @@ public final class StatusView {
                 });
     }
 
+    static Cell replicas(JsonNode owner) {
+        return Cell.of(Json.elements(owner.path("replicas")).map(Json::address).collect(Collectors.joining(" ")));
+    }
+
     private static Cell findings(JsonNode shard) {
         return Cell.of(
                 Json.elements(shard.path("findings"))
                         .map(finding -> Json.text(finding.path("code")))
                         .collect(Collectors.joining(" ")),
                 Style.WARNING);
+    }
+
+    /** Returns the tables of in-sync sets and promotion priorities for a status or a slot map; empty if neither is in use. */
+    static String replication(Terminal terminal, JsonNode answer) {
+        return section(terminal, inSyncSets(answer)) + section(terminal, priorities(answer));
+    }
+
+    private static String section(Terminal terminal, Table table) {
+        return table.isEmpty() ? "" : "\n" + table.render(terminal.ansi());
+    }
+
+    private static Table inSyncSets(JsonNode answer) {
+        Table table = new Table(hasGroups(answer) ? "GROUP" : "SHARD", "ACKS>", "IN SYNC");
+        Json.elements(answer.path("shards"))
+                .filter(shard -> shard.has("acks"))
+                .forEach(shard -> table.row(
+                        Cell.of(Json.text(shard.path("id"))), Cell.of(Json.text(shard.path("acks"))), members(shard)));
+        return table;
+    }
+
+    private static Cell members(JsonNode shard) {
+        List<JsonNode> ids = Json.elements(shard.path("inSync")).toList();
+        String members = Json.elements(shard.path("replicas"))
+                .filter(replica -> ids.contains(replica.path("id")))
+                .map(Json::address)
+                .collect(Collectors.joining(" "));
+        return members.isEmpty() ? Cell.of("none", Style.BAD) : Cell.of(members);
+    }
+
+    private static Table priorities(JsonNode answer) {
+        Table table = new Table("AGENT", "ADDRESS", "PRIORITY>");
+        Json.elements(answer.path("nodes"))
+                .forEach(node -> priority(node)
+                        .ifPresent(priority -> table.row(
+                                Cell.of(Json.text(node.path("agent"))),
+                                Cell.of(Json.address(node)),
+                                Cell.of(priority))));
+        return table;
+    }
+
+    /** Returns a node's priority, unless it is the default. */
+    static Optional<String> priority(JsonNode node) {
+        int priority = node.path("priority").asInt(NodeCondition.DEFAULT_PRIORITY);
+        return priority == NodeCondition.DEFAULT_PRIORITY ? Optional.empty() : Optional.of(Integer.toString(priority));
     }
 }

@@ -48,8 +48,8 @@ final class Units {
         return millis < 1000 ? millis + " ms" : String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
     }
 
-    /** Formats microseconds as {@code 1.4 ms}. */
-    static String micros(long micros) {
-        return String.format(Locale.ROOT, "%.1f ms", micros / 1000.0);
+    /** Formats milliseconds as {@code 1.4 ms}. */
+    static String exactMillis(double millis) {
+        return String.format(Locale.ROOT, "%.1f ms", millis);
     }
 }

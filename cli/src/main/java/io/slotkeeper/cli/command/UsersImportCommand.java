@@ -1,12 +1,11 @@
 package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.admin.CoordinatorClient;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
-import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.codec.SavedText;
 import io.slotkeeper.core.declare.DeclarationRules;
@@ -16,9 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +28,6 @@ import picocli.CommandLine.Parameters;
         description = "Imports the users of an ACL file as managed users on all nodes. Validates the whole"
                 + " file first, and leaves other users unchanged.")
 public final class UsersImportCommand extends ClientCommand {
-    private static final String CHECK_PATH = DeclareCommand.PATH + "/check";
     private static final int MAX_BYTES = 8 << 20;
 
     @Parameters(
@@ -44,24 +40,24 @@ public final class UsersImportCommand extends ClientCommand {
     boolean dryRun;
 
     @Mixin
-    GroupOption scope = new GroupOption();
+    GroupOption scope;
 
     @Override
-    void run(CoordinatorClient client, Terminal terminal) {
+    void run() {
         AclFile parsed = AclFile.parse(read());
         failIfAny(parsed.problems());
         if (parsed.users().isEmpty()) {
-            throw new CommandFailure(ExitCode.FAILED, source() + " defines no user. Nothing was changed.");
+            throw CommandFailure.failed(source() + " defines no user. Nothing was changed.");
         }
-        List<AclFile.User> users = output.call(terminal, () -> check(client, terminal, parsed.users()));
+        List<AclFile.User> users = send(() -> check(parsed.users()));
         if (!dryRun) {
-            declare(client, terminal, users);
+            declareAll(users);
         }
         List<String> skipped = parsed.users().stream()
                 .filter(user -> !users.contains(user))
                 .map(AclFile.User::name)
                 .toList();
-        report(terminal, users.stream().map(AclFile.User::name).toList(), skipped);
+        report(users.stream().map(AclFile.User::name).toList(), skipped);
     }
 
     private boolean isStandardInput() {
@@ -94,12 +90,12 @@ public final class UsersImportCommand extends ClientCommand {
      * Validates the users with the coordinator, and returns those to import: all except the user that the agents log in
      * with.
      */
-    private List<AclFile.User> check(CoordinatorClient client, Terminal terminal, List<AclFile.User> users) {
+    private List<AclFile.User> check(List<AclFile.User> users) {
         List<AclFile.User> accepted = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         for (AclFile.User user : users) {
             try {
-                client.post(CHECK_PATH, request(user), ELECTION_ALLOWANCE);
+                post(DeclareCommand.PATH + "/check", user);
                 accepted.add(user);
             } catch (ProblemException e) {
                 switch (e.code()) {
@@ -111,7 +107,7 @@ public final class UsersImportCommand extends ClientCommand {
                 }
             }
         }
-        int total = countAfterImport(client, accepted);
+        int total = countAfterImport(accepted);
         if (total > DeclarationRules.MAX_DECLARATIONS) {
             problems.add(
                     "the cluster would have " + total + " managed users, settings and function libraries; the limit is "
@@ -121,8 +117,8 @@ public final class UsersImportCommand extends ClientCommand {
         return accepted;
     }
 
-    private int countAfterImport(CoordinatorClient client, List<AclFile.User> users) {
-        JsonNode declared = Json.parse(client.get(scope.path(DeclareCommand.PATH)));
+    private int countAfterImport(List<AclFile.User> users) {
+        JsonNode declared = client.read(scope.path(DeclareCommand.PATH));
         Set<String> names = new HashSet<>(declared.path("users").findValuesAsText("name"));
         users.forEach(user -> names.add(user.name()));
         return names.size()
@@ -132,20 +128,18 @@ public final class UsersImportCommand extends ClientCommand {
 
     private void failIfAny(List<String> problems) {
         if (!problems.isEmpty()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
+            throw CommandFailure.failed(
                     source() + " cannot be imported. Nothing was changed.\n  " + String.join("\n  ", problems));
         }
     }
 
-    private void declare(CoordinatorClient client, Terminal terminal, List<AclFile.User> users) {
+    private void declareAll(List<AclFile.User> users) {
         for (int done = 0; done < users.size(); done++) {
             AclFile.User user = users.get(done);
             try {
-                String answer = output.call(
-                        terminal, () -> client.post(DeclareCommand.PATH, request(user), ELECTION_ALLOWANCE));
+                String answer = send(() -> post(DeclareCommand.PATH, user));
                 if (!output.json()) {
-                    terminal.line(Json.text(Json.parse(answer).path("text")));
+                    terminal.line(Json.sentence(answer));
                 }
             } catch (CommandFailure e) {
                 throw new CommandFailure(
@@ -157,18 +151,16 @@ public final class UsersImportCommand extends ClientCommand {
         }
     }
 
-    private String request(AclFile.User user) {
-        return scope.body(Map.of("user", user.name(), "rules", user.rules()));
+    private String post(String path, AclFile.User user) {
+        ObjectNode request = Json.object().put("user", user.name()).put("rules", user.rules());
+        return client.post(path, request.put("group", scope.group), ELECTION_ALLOWANCE);
     }
 
-    private void report(Terminal terminal, List<String> users, List<String> skipped) {
-        String count = users.size() + (users.size() == 1 ? " user" : " users");
+    private void report(List<String> users, List<String> skipped) {
+        String count = Units.count(users.size(), "user");
         if (output.json()) {
-            Map<String, Object> result = new LinkedHashMap<>();
-            result.put("dryRun", dryRun);
-            result.put("users", users);
-            result.put("skipped", skipped);
-            terminal.line(Json.write(result));
+            terminal.line(Json.write(
+                    Json.object().put("dryRun", dryRun).putPOJO("users", users).putPOJO("skipped", skipped)));
         } else if (dryRun) {
             terminal.line("Would import " + count + (users.isEmpty() ? "" : ": " + String.join(", ", users))
                     + ". Nothing was changed.");

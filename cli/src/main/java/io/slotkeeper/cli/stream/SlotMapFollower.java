@@ -125,16 +125,12 @@ public final class SlotMapFollower {
     private void handleFailure(Trouble trouble) {
         switch (trouble.kind()) {
             case TOKEN ->
-                throw new CommandFailure(
-                        ExitCode.FAILED,
-                        "Coordinator " + trouble.coordinator()
-                                + " requires a valid API token. Use --api-token-file, or set " + ClientAccess.VARIABLE
-                                + ".");
+                throw CommandFailure.failed("Coordinator " + trouble.coordinator()
+                        + " requires a valid API token. Use --api-token-file, or set " + ClientAccess.VARIABLE
+                        + ".");
             case NOT_A_COORDINATOR ->
-                throw new CommandFailure(
-                        ExitCode.FAILED,
-                        "At " + trouble.coordinator() + " " + trouble.text()
-                                + ". Check that --coordinator names a Slotkeeper coordinator.");
+                throw CommandFailure.failed("At " + trouble.coordinator() + " " + trouble.text()
+                        + ". Check that --coordinator names a Slotkeeper coordinator.");
             case ENDED, OTHER_CLUSTER ->
                 notices.accept(
                         trouble.coordinator() + ": " + trouble.text() + "; reconnecting from version " + version);

@@ -61,7 +61,7 @@ class ViewsTest {
         JsonNode stats = Json.parse(
                 "{\"epoch\":2,\"estimatedLossBytes\":0,\"publishMicros\":8400,"
                         + "\"promoteMicros\":31700,\"detectMicros\":6400,\"commitMicros\":53000,\"tookMillis\":1200,\"nodes\":6}");
-        assertThat(EventStats.format(stats))
+        assertThat(HistoryView.formatStats(stats))
                 .isEqualTo("detect 6.4 ms, commit 53.0 ms, promote 31.7 ms, publish 8.4 ms, nodes 6, took 1.2 s");
     }
 

@@ -1,5 +1,7 @@
 package io.slotkeeper.admin;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.net.UnderscoreTrust;
@@ -115,6 +117,11 @@ public final class CoordinatorClient {
         return send(new Call("GET", path, "", READ_TIMEOUT));
     }
 
+    /** Like {@link #get}, and parses the response. */
+    public JsonNode read(String path) {
+        return Json.parse(get(path));
+    }
+
     /**
      * Sends a POST request and returns the response body.
      *
@@ -125,6 +132,11 @@ public final class CoordinatorClient {
      */
     public String post(String path, String body, Duration timeout) {
         return send(new Call("POST", path, body, timeout));
+    }
+
+    /** Like {@link #post(String, String, Duration)}. Fields that are null are not sent. */
+    public String post(String path, ObjectNode body, Duration timeout) {
+        return post(path, Json.write(body.deepCopy().removeNulls()), timeout);
     }
 
     /**

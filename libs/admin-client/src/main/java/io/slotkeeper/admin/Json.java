@@ -3,6 +3,7 @@ package io.slotkeeper.admin;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.util.ArrayList;
@@ -43,6 +44,21 @@ public final class Json {
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("cannot serialize as JSON: " + value.getClass(), e);
         }
+    }
+
+    /** Returns an empty object, for a request or for JSON output. */
+    public static ObjectNode object() {
+        return MAPPER.createObjectNode();
+    }
+
+    /** Returns the sentence with which a response describes its outcome. */
+    public static String sentence(String response) {
+        return text(parse(response).path("text"));
+    }
+
+    /** Returns whether a status, or a shard of it, is about servers without cluster mode. */
+    public static boolean isStandalone(JsonNode node) {
+        return text(node.path("mode")).equals("standalone");
     }
 
     /** Returns the elements of an array; empty if the array is missing. */

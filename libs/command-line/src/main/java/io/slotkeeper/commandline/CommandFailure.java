@@ -18,6 +18,11 @@ public class CommandFailure extends RuntimeException {
         this.exitCode = exitCode;
     }
 
+    /** Creates a failure with {@link ExitCode#FAILED}. */
+    public static CommandFailure failed(String message) {
+        return new CommandFailure(ExitCode.FAILED, message);
+    }
+
     /** Returns the exit code for the process. */
     public ExitCode exitCode() {
         return exitCode;

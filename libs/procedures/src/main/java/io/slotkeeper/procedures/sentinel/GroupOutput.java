@@ -11,7 +11,8 @@ import java.util.Map;
  * @param json whether the user has selected JSON
  */
 public record GroupOutput(Terminal terminal, boolean json) {
-    void step(String text) {
+    /** Prints a step, unless the output is JSON. */
+    public void step(String text) {
         if (!json) {
             terminal.line(text);
         }
