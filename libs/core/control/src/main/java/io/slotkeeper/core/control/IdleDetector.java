@@ -1,10 +1,10 @@
 package io.slotkeeper.core.control;
 
 import io.slotkeeper.core.diagnosis.ShardView;
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
@@ -31,7 +31,7 @@ final class IdleDetector {
     static final long IDLE_AFTER_MILLIS = 5000;
     static final long IDLE_CHECK_INTERVAL_MILLIS = 1000;
 
-    private final LoopContext context;
+    private final ClusterModel context;
     private final ShardSweep sweep;
     private long lastActivityNanos;
     private long lastCheckNanos;
@@ -44,7 +44,7 @@ final class IdleDetector {
      */
     record Check(Collection<Shard> shards, boolean beginsRound) {}
 
-    IdleDetector(LoopContext context) {
+    IdleDetector(ClusterModel context) {
         this.context = context;
         this.sweep = new ShardSweep(context);
         this.lastActivityNanos = context.now().nanos();

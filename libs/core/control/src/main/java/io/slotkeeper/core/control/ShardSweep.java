@@ -1,9 +1,9 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.DataBoundsChanged;
 import io.slotkeeper.core.raftlog.DataSetChanged;
@@ -44,7 +44,7 @@ final class ShardSweep {
     /** Quiet agents report no more often than a round then takes. */
     private static final int FLEET_SLOWDOWN = 3;
 
-    private final LoopContext context;
+    private final ClusterModel context;
 
     /** The time of the last activity, by shard ID. A quiet shard has no entry. */
     private final Map<String, Long> activityNanos = new HashMap<>();
@@ -54,7 +54,7 @@ final class ShardSweep {
     /** The position of the first shard that has not had its turn in this round. */
     private int position;
 
-    ShardSweep(LoopContext context) {
+    ShardSweep(ClusterModel context) {
         this.context = context;
         this.clusterActivityNanos = context.now().nanos();
     }

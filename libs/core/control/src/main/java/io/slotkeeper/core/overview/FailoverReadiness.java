@@ -19,27 +19,23 @@ import java.util.stream.Collectors;
  */
 record FailoverReadiness(ClusterModel cluster, ShardView view) {
     /** Returns a warning if the shard has replicas, but all of them have priority 0. */
-    Optional<ShardStatus.Finding> onlyStandbys() {
+    Optional<String> onlyStandbys() {
         if (view.replicas().isEmpty()
                 || view.anyReplica(replica -> !cluster.eligibility().isStandby(replica))) {
             return Optional.empty();
         }
-        return Optional.of(new ShardStatus.Finding(
-                "ONLY_STANDBY_REPLICAS",
-                ShardNames.capitalized(view.shard())
-                        + " is not protected by automatic failover, because all its replicas have priority 0: "
-                        + names(view.replicas()) + ". Add a replica with `slotkeeper add-replica "
-                        + view.shard().id() + "`, or give one another priority."));
+        return Optional.of(ShardNames.capitalized(view.shard())
+                + " is not protected by automatic failover, because all its replicas have priority 0: "
+                + names(view.replicas()) + ". Add a replica with `slotkeeper add-replica "
+                + view.shard().id() + "`, or give one another priority.");
     }
 
     /** Returns a warning if the shard protects confirmed writes, and no replica could take over without risking them. */
-    Optional<ShardStatus.Finding> wouldWait() {
+    Optional<String> wouldWait() {
         return view.checkpoint()
                 .flatMap(this::reasonToWait)
-                .map(reason -> new ShardStatus.Finding(
-                        "FAILOVER_WOULD_WAIT",
-                        "If " + view.primary().name() + " failed now, " + ShardNames.of(view.shard())
-                                + " would wait instead of failing over, because " + reason));
+                .map(reason -> "If " + view.primary().name() + " failed now, " + ShardNames.of(view.shard())
+                        + " would wait instead of failing over, because " + reason);
     }
 
     private Optional<String> reasonToWait(Checkpoint checkpoint) {

@@ -29,14 +29,7 @@ import java.util.stream.Stream;
  * active        otherwise; a group that is only observed is no problem
  * </pre>
  */
-final class GroupSummary {
-    private final ClusterModel context;
-    private final GroupWarnings warnings;
-
-    GroupSummary(ClusterModel context) {
-        this.context = context;
-        this.warnings = new GroupWarnings(context);
-    }
+record GroupSummary(ClusterModel context) {
 
     String phase(boolean healthy) {
         if (context.state().map().shards().isEmpty()) {
@@ -105,10 +98,11 @@ final class GroupSummary {
             case OBSERVED ->
                 Optional.of(name + " is not managed, so Slotkeeper does not fail it over. To take it over, run"
                         + " `slotkeeper adopt --group " + group.id()
-                        + warnings.sentinels(group).stream()
-                                .findFirst()
-                                .map(address -> " --sentinel " + address)
-                                .orElse("")
+                        + new GroupWarnings(context)
+                                .sentinels(group).stream()
+                                        .findFirst()
+                                        .map(address -> " --sentinel " + address)
+                                        .orElse("")
                         + "`.");
             case ACTIVE ->
                 Optional.of(name + " has no replica, so it becomes unavailable if "
@@ -142,7 +136,7 @@ final class GroupSummary {
         if (nodes.isUnused() && !context.options().adopt() && unguarded.isPresent()) {
             return unguarded.get();
         }
-        if (warnings.hasRivalPrimaries(nodes)) {
+        if (new GroupWarnings(context).hasRivalPrimaries(nodes)) {
             return "it has " + nodes.primaries().size() + " primaries";
         }
         return nodes.primaries().isEmpty() ? nodes.whyNoPrimary() : "it is about to be added";

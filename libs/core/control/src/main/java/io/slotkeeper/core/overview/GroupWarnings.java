@@ -18,8 +18,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -35,14 +34,7 @@ import java.util.stream.Stream;
  * MIXED_MODES            a server in cluster mode has an agent beside those of groups
  * </pre>
  */
-final class GroupWarnings {
-    private final ClusterModel context;
-    private final GroupMembership membership;
-
-    GroupWarnings(ClusterModel context) {
-        this.context = context;
-        this.membership = new GroupMembership(context);
-    }
+record GroupWarnings(ClusterModel context) {
 
     Optional<ShardStatus.Finding> unconfirmedPrimary(Shard group) {
         if (!context.state().map().isPrimaryUnknown(group)
@@ -80,26 +72,20 @@ final class GroupWarnings {
         return context.observed(node).isUp() ? context.groupOf(node) : Optional.empty();
     }
 
-    /** Returns all warnings except FOREIGN_SENTINEL. A code may occur several times. */
-    Stream<ShardStatus.Finding> current() {
-        if (!membership.isGroupMode()) {
-            return Stream.empty();
+    /** Reports the code and the text of all warnings that leave a group healthy. A code may occur several times. */
+    void check(BiConsumer<String, String> warnings) {
+        if (!new GroupMembership(context).isGroupMode()) {
+            return;
         }
-        SortedMap<String, GroupNodes> reported = GroupNodes.byName(context);
         Collection<Shard> groups = context.state().map().shards();
-        return Stream.of(
-                        findings("GROUP_CONFLICT", reported.values().stream().flatMap(this::conflicts)),
-                        findings("GROUP_MISMATCH", groups.stream().flatMap(this::mismatches)),
-                        findings("CHAINED_REPLICA", groups.stream().flatMap(this::chains)),
-                        findings(
-                                "REPLICA_WITHOUT_AGENT",
-                                groups.stream().flatMap(group -> unknownReplicas(group).stream())),
-                        findings("MIXED_MODES", clusterNodes()))
-                .flatMap(Function.identity());
-    }
-
-    private static Stream<ShardStatus.Finding> findings(String code, Stream<String> texts) {
-        return texts.map(text -> new ShardStatus.Finding(code, text));
+        GroupNodes.byName(context).values().stream()
+                .flatMap(this::conflicts)
+                .forEach(text -> warnings.accept("GROUP_CONFLICT", text));
+        groups.stream().flatMap(this::mismatches).forEach(text -> warnings.accept("GROUP_MISMATCH", text));
+        groups.stream().flatMap(this::chains).forEach(text -> warnings.accept("CHAINED_REPLICA", text));
+        groups.forEach(
+                group -> unknownReplicas(group).ifPresent(text -> warnings.accept("REPLICA_WITHOUT_AGENT", text)));
+        clusterNodes().forEach(text -> warnings.accept("MIXED_MODES", text));
     }
 
     /** Returns whether a group stays out of the map because several of its nodes are primaries. */
@@ -119,6 +105,7 @@ final class GroupWarnings {
             // Nothing can be compared with it, and the advice to follow it would be wrong.
             return Stream.empty();
         }
+        GroupMembership membership = new GroupMembership(context);
         // The members of a managed group are repaired, and the analysis table reports them.
         return nodes.all().stream()
                 .map(ObservedNode::node)
@@ -172,7 +159,8 @@ final class GroupWarnings {
         long known = group.replicas().size()
                 + context.state().nodes().values().stream()
                         .filter(node -> context.state().map().shardOf(node.id()).isEmpty())
-                        .filter(node -> membership.namedBy(node).equals(Optional.of(group)))
+                        .filter(node ->
+                                new GroupMembership(context).namedBy(node).equals(Optional.of(group)))
                         .filter(node -> context.observed(node).isUpAs(NodeRole.REPLICA))
                         .count();
         return connected <= known

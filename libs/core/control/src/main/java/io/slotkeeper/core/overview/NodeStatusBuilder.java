@@ -22,15 +22,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Builds the {@link NodeStatus} of every registered node, and of every agent whose node is not registered. */
-final class NodeStatusBuilder {
+record NodeStatusBuilder(ClusterModel context) {
     /** An agent without a registered node is omitted after it has sent no heartbeat for this long. */
     private static final long HIDE_AFTER_MILLIS = 10_000;
-
-    private final ClusterModel context;
-
-    NodeStatusBuilder(ClusterModel context) {
-        this.context = context;
-    }
 
     /** Returns the status of all nodes, ordered by agent name. */
     List<NodeStatus> nodes() {

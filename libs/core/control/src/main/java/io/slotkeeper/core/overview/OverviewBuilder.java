@@ -18,7 +18,9 @@ import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.protocol.LostWrites;
 import io.slotkeeper.core.protocol.MoveProblem;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -29,106 +31,97 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the {@link ClusterOverview} that the status command, the dashboard and the APIs show. */
-public final class OverviewBuilder implements Drills.Health {
+public record OverviewBuilder(
+        ClusterModel context, Pauses pauses, OperationProgressTracker operation, ClusterWarnings clusterWarnings)
+        implements Drills.Health {
     /** A replica with more lag than this is catching up: the writes between two heartbeats cannot explain it. */
     private static final long MAX_LAG_BYTES = 16 << 20;
 
-    private final ClusterModel context;
-    private final Pauses pauses;
-    private final OperationProgressTracker operation;
-    private final ClusterWarnings clusterWarnings;
-    private final NodeStatusBuilder nodeStatuses;
-
-    public OverviewBuilder(
-            ClusterModel context, Pauses pauses, OperationProgressTracker operation, ClusterWarnings clusterWarnings) {
-        this.context = context;
-        this.pauses = pauses;
-        this.operation = operation;
-        this.clusterWarnings = clusterWarnings;
-        this.nodeStatuses = new NodeStatusBuilder(context);
-    }
-
     public ClusterOverview overview() {
-        List<NodeStatus> nodes = nodeStatuses.nodes();
+        List<NodeStatus> nodes = new NodeStatusBuilder(context).nodes();
         List<ShardStatus> shards =
                 context.state().map().shards().stream().map(this::shard).toList();
         List<ShardStatus.Finding> warnings = context.state().initialized() ? clusterWarnings.warnings() : List.of();
+        Summary summary = summary(nodes, shards, warnings);
+        List<ClusterOverview.Pause> paused = new ArrayList<>();
+        context.state()
+                .maintenance()
+                .pauses()
+                .forEach((shard, pause) ->
+                        paused.add(new ClusterOverview.Pause(shard, pauses.leftMillis(shard), pause.reason())));
+        // Lost writes are no warning, because the shards are healthy.
+        String text = summary.text
+                + extendedLeaseNotice(shards)
+                + (paused.isEmpty() ? "" : " Automatic failovers and repairs are paused for maintenance.")
+                + unreviewedWritesNotice()
+                + smallBacklogNotice();
+        return new ClusterOverview(
+                summary.ready, summary.phase, text, nodes, shards, paused, operation.progress(), warnings);
+    }
+
+    private record Summary(boolean ready, String phase, String text) {}
+
+    private Summary summary(List<NodeStatus> nodes, List<ShardStatus> shards, List<ShardStatus.Finding> warnings) {
         SlotMap map = context.state().map();
         if (!context.state().initialized()) {
-            return overview(false, "electing", "Waiting for a leader.", nodes, shards, warnings);
+            return new Summary(false, "electing", "Waiting for a leader.");
         }
+        Stream<String> alerts =
+                Stream.concat(warnings.stream().map(ShardStatus.Finding::text), stuckOperation().stream());
+        boolean serving = !shards.isEmpty()
+                && shards.stream().allMatch(status -> status.refusal().isEmpty());
         if (new GroupMembership(context).isGroupMode()) {
-            return overviewOfGroups(nodes, shards, warnings);
+            GroupSummary groups = new GroupSummary(context);
+            List<String> problems = shards.stream()
+                    .filter(status -> status.shard().state() != ShardState.FORMING)
+                    .flatMap(status -> problems(status).stream())
+                    .toList();
+            String text =
+                    join(problems.isEmpty() ? groups.allServing() : problems.stream(), groups.notices(nodes), alerts);
+            return new Summary(serving, groups.phase(problems.isEmpty()), text);
         }
         if (map.shards().isEmpty()) {
             return context.options().adopt() || Formation.hasExistingCluster(context)
-                    ? overview(false, "waiting", waitingText(nodes), nodes, shards, warnings)
-                    : overview(false, "gathering", gatheringText(nodes), nodes, shards, warnings);
+                    ? new Summary(false, "waiting", waitingText(nodes))
+                    : new Summary(false, "gathering", gatheringText(nodes));
         }
         boolean forming = map.shards().stream()
                 .anyMatch(s -> s.state() == ShardState.FORMING && !s.slots().isEmpty());
-        if (forming || !map.coversAllSlots()) {
-            return overview(false, "forming", forming(), nodes, shards, warnings);
-        }
+        return forming || !map.coversAllSlots()
+                ? new Summary(false, "forming", forming())
+                : summaryOfCluster(shards, serving, alerts);
+    }
+
+    private Summary summaryOfCluster(List<ShardStatus> shards, boolean serving, Stream<String> alerts) {
         Optional<String> misled = context.movedPrimaries().misledNodes().stream()
                 .findFirst()
                 .map(node -> node.label() + " still redirects clients to the former address of a primary.");
         List<String> problems = Stream.concat(
                         shards.stream().flatMap(status -> problems(status).stream()), misled.stream())
                 .toList();
-        boolean serving = misled.isEmpty()
-                && shards.stream().allMatch(status -> status.refusal().isEmpty());
-        String text = Stream.of(
-                        problems.isEmpty() ? Stream.of(allServing(shards.size())) : problems.stream(),
-                        warnings.stream().map(ShardStatus.Finding::text),
-                        stuckOperation().stream(),
-                        problems.isEmpty() ? incompleteShards() : Stream.<String>empty())
-                .flatMap(sentences -> sentences)
-                .collect(Collectors.joining(" "));
-        if (context.isSuperseded() && context.management().mode() == ManagementMode.IN_CHARGE) {
-            return overview(
-                    serving,
-                    ManagementMode.OBSERVING.label(),
-                    "Another coordinator group has taken over the nodes, and the agents now follow that group. " + text,
-                    nodes,
-                    shards,
-                    warnings);
+        boolean ready = serving && misled.isEmpty();
+        String text = problems.isEmpty()
+                ? join(Stream.of(allServing(shards.size())), alerts, incompleteShards())
+                : join(problems.stream(), alerts, Stream.empty());
+        ManagementMode mode = context.management().mode();
+        if (context.isSuperseded() && mode == ManagementMode.IN_CHARGE) {
+            String notice =
+                    "Another coordinator group has taken over the nodes, and the agents now follow that group. ";
+            return new Summary(ready, ManagementMode.OBSERVING.label(), notice + text);
         }
-        if (!context.isManaging()) {
-            ManagementMode mode = context.management().mode();
-            return overview(
-                    serving,
-                    mode.label(),
-                    "Slotkeeper is " + mode.displayName() + ". " + text,
-                    nodes,
-                    shards,
-                    warnings);
-        }
-        return overview(serving, problems.isEmpty() ? "active" : "degraded", text, nodes, shards, warnings);
+        return context.isManaging()
+                ? new Summary(ready, problems.isEmpty() ? "active" : "degraded", text)
+                : new Summary(ready, mode.label(), "Slotkeeper is " + mode.displayName() + ". " + text);
     }
 
-    private ClusterOverview overviewOfGroups(
-            List<NodeStatus> nodes, List<ShardStatus> groups, List<ShardStatus.Finding> warnings) {
-        GroupSummary summary = new GroupSummary(context);
-        List<String> problems = groups.stream()
-                .filter(status -> status.shard().state() != ShardState.FORMING)
-                .flatMap(status -> problems(status).stream())
-                .toList();
-        String text = Stream.of(
-                        problems.isEmpty() ? summary.allServing() : problems.stream(),
-                        summary.notices(nodes),
-                        warnings.stream().map(ShardStatus.Finding::text),
-                        stuckOperation().stream())
-                .flatMap(sentences -> sentences)
-                .collect(Collectors.joining(" "));
-        boolean serving = !groups.isEmpty()
-                && groups.stream().allMatch(status -> status.refusal().isEmpty());
-        return overview(serving, summary.phase(problems.isEmpty()), text, nodes, groups, warnings);
+    private static String join(Stream<String> first, Stream<String> second, Stream<String> third) {
+        return Stream.concat(first, Stream.concat(second, third)).collect(Collectors.joining(" "));
     }
 
     /**
@@ -207,31 +200,6 @@ public final class OverviewBuilder implements Drills.Health {
                 + shard.id() + "`.");
     }
 
-    private ClusterOverview overview(
-            boolean ready,
-            String phase,
-            String text,
-            List<NodeStatus> nodes,
-            List<ShardStatus> shards,
-            List<ShardStatus.Finding> warnings) {
-        List<ClusterOverview.Pause> paused = context.state().maintenance().pauses().entrySet().stream()
-                .map(entry -> new ClusterOverview.Pause(
-                        entry.getKey(),
-                        pauses.leftMillis(entry.getKey()),
-                        entry.getValue().reason()))
-                .toList();
-        String pauseNotice = paused.isEmpty() ? "" : " Automatic failovers and repairs are paused for maintenance.";
-        return new ClusterOverview(
-                ready,
-                phase,
-                text + extendedLeaseNotice(shards) + pauseNotice + new LostWritesNotices(context).text(),
-                nodes,
-                shards,
-                paused,
-                operation.progress(),
-                warnings);
-    }
-
     /** Describes the shards whose leases, and therefore failover times, are longer than configured. */
     private String extendedLeaseNotice(List<ShardStatus> shards) {
         long configuredMillis = context.options().leases().leaseMillis();
@@ -257,11 +225,7 @@ public final class OverviewBuilder implements Drills.Health {
         if (!overview.pauses().isEmpty()) {
             return Optional.of("automatic failovers are paused for maintenance; resume them first");
         }
-        return overview.nodes().stream()
-                .flatMap(node -> nodeProblem(node).stream())
-                .findFirst()
-                .or(() -> laggingReplica(context.state().map().shards()))
-                .or(() -> blockedFailover(context.state().map().shards()));
+        return firstProblem(overview.nodes().stream(), context.state().map().shards());
     }
 
     /** Returns the first health problem of these groups as a clause, or empty if they are healthy. */
@@ -276,12 +240,18 @@ public final class OverviewBuilder implements Drills.Health {
                 return Optional.of("automatic failovers of group " + group.id() + " are paused; resume them first");
             }
         }
-        return nodeStatuses.nodes().stream()
-                .filter(node -> groups.stream().anyMatch(group -> node.shard().equals(Optional.of(group.id()))))
-                .flatMap(node -> nodeProblem(node).stream())
+        Stream<NodeStatus> members = new NodeStatusBuilder(context)
+                .nodes().stream()
+                        .filter(node ->
+                                groups.stream().anyMatch(group -> node.shard().equals(Optional.of(group.id()))));
+        return firstProblem(members, groups);
+    }
+
+    private Optional<String> firstProblem(Stream<NodeStatus> nodes, Collection<Shard> shards) {
+        return nodes.flatMap(node -> nodeProblem(node).stream())
                 .findFirst()
-                .or(() -> laggingReplica(groups))
-                .or(() -> blockedFailover(groups));
+                .or(() -> laggingReplica(shards))
+                .or(() -> blockedFailover(shards));
     }
 
     /** Finds a shard that has healthy replicas, but would not fail over to them. */
@@ -289,7 +259,7 @@ public final class OverviewBuilder implements Drills.Health {
         return shards.stream()
                 .map(shard -> new FailoverReadiness(context, context.view(shard)))
                 .flatMap(readiness -> readiness.onlyStandbys().or(readiness::wouldWait).stream())
-                .map(warning -> "an automatic failover is not possible: " + warning.text())
+                .map(warning -> "an automatic failover is not possible: " + warning)
                 .findFirst();
     }
 
@@ -390,5 +360,28 @@ public final class OverviewBuilder implements Drills.Health {
 
     private static String allServing(int shards) {
         return shards == 1 ? "The shard is serving clients." : "All " + shards + " shards are serving clients.";
+    }
+
+    private String unreviewedWritesNotice() {
+        List<LostWrites> open = context.lostWrites().keySet().stream()
+                .filter(saved -> !saved.reviewed())
+                .toList();
+        return open.isEmpty()
+                ? ""
+                : " " + open.get(open.size() - 1).describe() + " See `slotkeeper lost-writes list`"
+                        + (open.size() > 1 ? " for all " + open.size() + " unreviewed records." : ".");
+    }
+
+    private String smallBacklogNotice() {
+        OptionalInt megabytes = context.state().map().shards().stream()
+                .filter(shard -> !shard.replicas().isEmpty() && context.isManaging(shard))
+                .flatMap(shard -> context.view(shard).primary().condition().stream())
+                .filter(NodeCondition::savesLostWrites)
+                .flatMapToInt(condition -> condition.advisedBacklogMegabytes().stream())
+                .max();
+        return megabytes.isEmpty()
+                ? ""
+                : " At this write rate, the backlog is too small to save the writes that a failover loses. Run `slotkeeper settings set"
+                        + " repl-backlog-size " + megabytes.getAsInt() + "mb`.";
     }
 }
