@@ -3,6 +3,8 @@ package io.slotkeeper.cli.certs;
 import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.certs.Credential;
+import io.slotkeeper.certs.Pem;
+import io.slotkeeper.cli.config.TextFiles;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.core.protocol.AgentScope;
@@ -108,8 +110,8 @@ public final class CertificateAuthority {
             throws IOException, GeneralSecurityException {
         ClusterFiles files = new ClusterFiles(
                 directory.resolve(NAME + ".crt"), directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
-        PemFile.writeKey(files.key(), credential.key());
-        PemFile.writeCertificate(files.certificate(), credential.certificate());
+        TextFiles.writePrivate(files.key(), Pem.of(credential.key()));
+        TextFiles.write(files.certificate(), "rw-r--r--", Pem.of(List.of(credential.certificate())));
         return files;
     }
 

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.certs;
 
+import io.slotkeeper.cli.config.TextFiles;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.io.IOException;
@@ -38,10 +39,10 @@ public record Tokens(Path directory) {
         try {
             if (Files.notExists(list())) {
                 if (Files.notExists(admin())) {
-                    PemFile.write(admin(), "rw-------", random() + "\n");
+                    TextFiles.writePrivate(admin(), random() + "\n");
                 }
                 String token = Files.readString(admin()).strip();
-                PemFile.write(list(), "rw-------", "admin " + token + "\n" + (anonymousRead ? "read *\n" : ""));
+                TextFiles.writePrivate(list(), "admin " + token + "\n" + (anonymousRead ? "read *\n" : ""));
             }
             return this;
         } catch (IOException e) {

@@ -58,14 +58,9 @@ public record ConfigFile(Map<String, Entry> entries) {
                             + " SLOTKEEPER_CONFIG.",
                     e);
         } catch (JsonProcessingException e) {
+            int line = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr());
             throw new ConfigException(
-                    file + ":"
-                            + Math.max(
-                                    1,
-                                    e.getLocation() == null
-                                            ? 1
-                                            : e.getLocation().getLineNr())
-                            + ": invalid YAML: "
+                    file + ":" + line + ": invalid YAML: "
                             + e.getOriginalMessage().lines().findFirst().orElse("")
                             + ". Write one \"name: value\" per line.",
                     e);

@@ -2,9 +2,12 @@ package io.slotkeeper.cli.config;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,6 +18,10 @@ import picocli.CommandLine.Model.OptionSpec;
  * else the flag's own default. Records where each value came from, because picocli's error messages name only the flag.
  */
 public final class ConfiguredDefaults implements IDefaultValueProvider {
+    private static final Pattern QUOTED =
+            Pattern.compile("[\u201C\u201D\u201E](.*)[\u201C\u201D]|[\u2018\u2019\u201A](.*)[\u2018\u2019]");
+    private static final Pattern SEPARATOR = Pattern.compile("[,;\\s]+");
+
     private final Map<String, String> environment;
     private final ConfigFile file;
     private final Map<String, String> origins = new LinkedHashMap<>();
@@ -34,13 +41,13 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
         String fromEnvironment = environment.get(variable);
         if (fromEnvironment != null && !fromEnvironment.isEmpty()) {
             origins.put(option.longestName(), "environment variable " + variable);
-            return SettingText.normalize(option, fromEnvironment);
+            return normalize(option, fromEnvironment);
         }
         String key = SettingNames.key(option);
         ConfigFile.Entry entry = file.entries().get(key);
         if (entry != null) {
             origins.put(option.longestName(), entry.location() + ", key \"" + key + "\"");
-            return SettingText.normalize(option, entry.value());
+            return normalize(option, entry.value());
         }
         return null;
     }
@@ -86,5 +93,37 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
         return NearestName.to(key, known)
                 .map(name -> "Did you mean \"" + name + "\"?")
                 .orElse("Known settings: " + String.join(", ", known) + ".");
+    }
+
+    /**
+     * Accepts surrounding whitespace, curly quotes, {@code yes} for {@code true}, and lists separated by spaces. The flag's own converter
+     * rejects anything that is still invalid.
+     */
+    private static String normalize(OptionSpec option, String value) {
+        String text = unquoted(value.strip());
+        if (option.splitRegex() != null && !option.splitRegex().isEmpty()) {
+            return SEPARATOR
+                    .splitAsStream(text)
+                    .map(ConfiguredDefaults::unquoted)
+                    .filter(element -> !element.isEmpty())
+                    .collect(Collectors.joining(","));
+        }
+        return option.typeInfo().isBoolean() ? normalizeBoolean(text) : text;
+    }
+
+    private static String unquoted(String text) {
+        var quoted = QUOTED.matcher(text);
+        if (!quoted.matches()) {
+            return text;
+        }
+        return (quoted.group(1) == null ? quoted.group(2) : quoted.group(1)).strip();
+    }
+
+    private static String normalizeBoolean(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on", "y", "1" -> "true";
+            case "false", "no", "off", "n", "0" -> "false";
+            default -> text;
+        };
     }
 }

@@ -1,35 +1,17 @@
 package io.slotkeeper.cli.config;
 
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
-
 /** Parses a TCP port. */
-public class PortConverter implements ITypeConverter<Integer> {
-    private final int min;
-
+public final class PortConverter extends CountConverter {
     /** Accepts 1 to 65535. */
     public PortConverter() {
-        this(1);
-    }
-
-    PortConverter(int min) {
-        this.min = min;
-    }
-
-    @Override
-    public Integer convert(String value) {
-        boolean number = value.matches("\\d{1,5}");
-        if (!number || Integer.parseInt(value) < min || Integer.parseInt(value) > 65_535) {
-            throw new TypeConversionException("'" + value + "' is not a port: use " + min + " to 65535");
-        }
-        return Integer.valueOf(value);
+        super("a port", 1, 65_535);
     }
 
     /** Also accepts 0, which means "disabled" or "any free port", depending on the flag. */
-    public static final class OrZero extends PortConverter {
+    public static final class OrZero extends CountConverter {
         /** Accepts 0 to 65535. */
         public OrZero() {
-            super(0);
+            super("a port", 0, 65_535);
         }
     }
 }

@@ -1,5 +1,9 @@
 package io.slotkeeper.cli.server;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
 import io.slotkeeper.agent.Agent;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.AgentProcess;
@@ -24,6 +28,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+import org.slf4j.Marker;
 
 /**
  * Runs one agent for each server of a host, with one Hazelcast member and one connection to each coordinator.
@@ -89,7 +95,9 @@ final class HostAgent implements RunningServer {
     StartingServer start() {
         servers.versions();
         member.identity().ifPresent(ClusterIdentity::watch);
-        AgentLogField.install();
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logback) {
+            logback.addTurboFilter(new AgentLogField());
+        }
         Future<RunningServer> joining = HazelcastBus.start(member).map(joined -> {
             bus = joined;
             var _ = manager.scheduleWithFixedDelay(this::reconcile, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -182,6 +190,23 @@ final class HostAgent implements RunningServer {
             step.otherwiseEmpty().await(STEP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             LOG.warn("An agent has not started or stopped within {} s.", STEP_TIMEOUT_SECONDS);
+        }
+    }
+
+    /** Names the agent in each line that it logs. Agents share threads, so the field is set just before each line. */
+    private static final class AgentLogField extends TurboFilter {
+        @Override
+        public FilterReply decide(
+                Marker marker,
+                ch.qos.logback.classic.Logger logger,
+                Level level,
+                String format,
+                Object[] arguments,
+                Throwable failure) {
+            if (level.isGreaterOrEqual(logger.getEffectiveLevel())) {
+                MDC.put("node", Agent.current().orElse(""));
+            }
+            return FilterReply.NEUTRAL;
         }
     }
 }

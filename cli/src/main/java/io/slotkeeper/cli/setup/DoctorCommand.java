@@ -48,23 +48,31 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<Bundle> bundles;
         try {
-            bundles = file == null ? InstallPlan.installedBundles(new LocalMachine()) : List.of(Bundle.read(file));
+            examine(file == null ? InstallPlan.installedBundles(new LocalMachine()) : List.of(Bundle.read(file)));
+            return 0;
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "Cannot inspect this host (" + e + ").", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while waiting for the checks to pass.", e);
         }
+    }
+
+    private void examine(List<Bundle> bundles) throws IOException, InterruptedException {
         if (bundles.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.USAGE, "No bundle is installed on this host. Name its bundle from `slotkeeper setup`.");
         }
+        Terminal terminal = Terminal.of(spec);
         boolean failed = false;
         for (Bundle bundle : bundles) {
             if (bundles.size() > 1) {
-                Terminal.of(spec)
-                        .line("The installation in " + bundle.namespace().file("") + ":");
+                terminal.line("The installation in " + bundle.namespace().file("") + ":");
             }
-            failed |= CheckResult.anyFailed(examine(bundle));
+            List<CheckResult> findings = new Doctor(new LocalMachine(), bundle).examine(wait);
+            findings.forEach(finding -> finding.print(terminal));
+            failed |= CheckResult.anyFailed(findings);
         }
         if (failed) {
             throw new CommandFailure(
@@ -72,20 +80,5 @@ public final class DoctorCommand implements Callable<Integer> {
                     "The checks marked FAIL have failed on "
                             + bundles.getFirst().host().name() + ".");
         }
-        return 0;
-    }
-
-    private List<CheckResult> examine(Bundle bundle) {
-        List<CheckResult> findings;
-        try {
-            findings = new Doctor(new LocalMachine(), bundle).examine(wait);
-        } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "Cannot inspect this host (" + e + ").", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while waiting for the checks to pass.", e);
-        }
-        findings.forEach(finding -> finding.print(Terminal.of(spec)));
-        return findings;
     }
 }

@@ -1,6 +1,7 @@
 package io.slotkeeper.cli.setup;
 
 import io.slotkeeper.cli.command.SentinelLoginOptions;
+import io.slotkeeper.cli.config.TextFiles;
 import io.slotkeeper.cli.setup.host.LocalMachine;
 import io.slotkeeper.cli.setup.host.ServerConfig;
 import io.slotkeeper.cli.setup.inventory.Host;
@@ -9,7 +10,6 @@ import io.slotkeeper.cli.setup.inventory.InventoryDraft;
 import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.InventoryReader;
 import io.slotkeeper.cli.setup.inventory.SetupDirectory;
-import io.slotkeeper.cli.setup.inventory.TextFiles;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.RedisAccess;

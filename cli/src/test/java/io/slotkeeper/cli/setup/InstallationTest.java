@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.certs.Credential;
+import io.slotkeeper.cli.config.TextFiles;
 import io.slotkeeper.cli.setup.host.Change;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Rotation;
 import io.slotkeeper.cli.setup.inventory.SetupDirectory;
-import io.slotkeeper.cli.setup.inventory.TextFiles;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.net.PemCertificates;

@@ -1,5 +1,8 @@
 package io.slotkeeper.commandline;
 
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Help.Ansi.IStyle;
+
 /** The styles of terminal text. Each maps to a colour in picocli's markup. */
 public enum Style {
     PLAIN(""),
@@ -15,7 +18,12 @@ public enum Style {
         this.markup = markup;
     }
 
-    String markup() {
-        return markup;
+    /** Returns the text, coloured if {@code ansi} is enabled. Markup inside the text is not interpreted. */
+    String paint(Ansi ansi, String text) {
+        if (!ansi.enabled() || markup.isEmpty() || text.isEmpty()) {
+            return text;
+        }
+        IStyle[] styles = Ansi.Style.parse(markup);
+        return Ansi.Style.on(styles) + text + Ansi.Style.off(styles);
     }
 }

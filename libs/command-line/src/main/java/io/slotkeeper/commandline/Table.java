@@ -88,7 +88,7 @@ public final class Table {
             int before = rightAligned(i) ? padding : 0;
             if (!text.isEmpty()) {
                 out.append(" ".repeat(pending + before))
-                        .append(Paint.apply(ansi, row.get(i).style(), text));
+                        .append(row.get(i).style().paint(ansi, text));
                 pending = padding - before;
             } else {
                 pending += padding;

@@ -41,6 +41,6 @@ public record Terminal(PrintWriter out, PrintWriter err, Ansi ansi) {
 
     /** Returns the text in the colour of the style. */
     public String paint(Style style, String text) {
-        return Paint.apply(ansi, style, text);
+        return style.paint(ansi, text);
     }
 }

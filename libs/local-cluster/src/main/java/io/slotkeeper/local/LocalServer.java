@@ -1,15 +1,13 @@
 package io.slotkeeper.local;
 
-import io.slotkeeper.resp.RespReader;
-import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.resp.RespClient;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -207,19 +205,12 @@ public class LocalServer implements AutoCloseable {
 
     /** Returns whether the server answers {@code PING}. This implementation does not support TLS. */
     protected boolean answersPing() {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(options.endpoint().bind(), port()), PING_TIMEOUT_MILLIS);
-            socket.setSoTimeout(PING_TIMEOUT_MILLIS);
-            RespReader replies = new RespReader(socket.getInputStream(), "redis-server on port " + port());
+        try (RespClient client =
+                RespClient.connect(options.endpoint().bind(), port(), PING_TIMEOUT_MILLIS, Optional.empty())) {
             if (options.password().isPresent()) {
-                socket.getOutputStream()
-                        .write(new RespWriter()
-                                .command("AUTH", options.password().get())
-                                .toArray());
-                replies.read();
+                client.login(Optional.empty(), options.password().get());
             }
-            socket.getOutputStream().write(new RespWriter().command("PING").toArray());
-            return replies.read().text().equals("PONG");
+            return client.call("PING").text().equals("PONG");
         } catch (IOException e) {
             // The caller retries until its deadline, and then shows the server's log.
             return false;

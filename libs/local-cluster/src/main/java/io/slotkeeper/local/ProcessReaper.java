@@ -36,11 +36,8 @@ public final class ProcessReaper {
     private static final Set<Process> CHILDREN = ConcurrentHashMap.newKeySet();
     private static final long PRE_SHUTDOWN_TIMEOUT_MILLIS = 10_000;
     private static final List<Runnable> PRE_SHUTDOWN_TASKS = new CopyOnWriteArrayList<>();
-    private static final ExecutorService SPAWNER = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "slotkeeper-spawner");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final ExecutorService SPAWNER = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("slotkeeper-spawner").daemon().factory());
     private static final Optional<List<String>> PDEATHSIG_PREFIX = findPdeathsigPrefix();
 
     // Accessed only on the spawner thread.

@@ -1,12 +1,19 @@
 package io.slotkeeper.local;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +36,9 @@ public record RedisBinary(Path path, String version, Origin origin) {
      */
     public static final String EXTRA_SERVERS_VARIABLE = "TEST_REDIS_SERVERS";
 
+    private static final Pattern VERSION = Pattern.compile("\\bv=(\\S+)");
+    private static final long TIMEOUT_SECONDS = 10;
+
     /** Where a binary came from. */
     public enum Origin {
         /** Specified by the user. */
@@ -37,13 +47,6 @@ public record RedisBinary(Path path, String version, Origin origin) {
         PATH,
         /** Shipped inside the embedded-redis library and extracted to the user's cache directory. */
         EMBEDDED
-    }
-
-    /** Checks the components. */
-    public RedisBinary {
-        Objects.requireNonNull(path, "path");
-        Objects.requireNonNull(version, "version");
-        Objects.requireNonNull(origin, "origin");
     }
 
     /**
@@ -67,11 +70,18 @@ public record RedisBinary(Path path, String version, Origin origin) {
 
     private static RedisBinary fallback() {
         Optional<Path> valkey = hasEmbedded() ? Optional.empty() : onPath("valkey-server");
-        return valkey.map(RedisBinary::foundOnPath).orElseGet(RedisBinary::embedded);
+        return valkey.map(file -> probe(file, Origin.PATH)).orElseGet(RedisBinary::embedded);
     }
 
-    private static RedisBinary foundOnPath(Path file) {
-        return new RedisBinary(file, RedisVersionProbe.read(file), Origin.PATH);
+    /** Runs the binary, to check that it works on this machine. */
+    private static RedisBinary probe(Path file, Origin origin) {
+        String output = outputOf(file, "--version");
+        Matcher version = VERSION.matcher(output);
+        if (!version.find()) {
+            throw new RedisProcessException(file + " --version did not print a redis-server version: \""
+                    + output.strip() + "\". " + advice(output));
+        }
+        return new RedisBinary(file, version.group(1), origin);
     }
 
     /** Looks for the library by name, because {@link EmbeddedRedis} cannot run without it. */
@@ -106,7 +116,7 @@ public record RedisBinary(Path path, String version, Origin origin) {
                     + " is not an executable file. Specify the path of a redis-server (6.2 or newer), or omit"
                     + " it to use the one on the PATH.");
         }
-        return new RedisBinary(absolute, RedisVersionProbe.read(absolute), Origin.EXPLICIT);
+        return probe(absolute, Origin.EXPLICIT);
     }
 
     /**
@@ -115,7 +125,7 @@ public record RedisBinary(Path path, String version, Origin origin) {
      * @throws RedisProcessException if that binary does not run
      */
     public static Optional<RedisBinary> onPath() {
-        return onPath("redis-server").map(RedisBinary::foundOnPath);
+        return onPath("redis-server").map(file -> probe(file, Origin.PATH));
     }
 
     /** Returns the first program with this name on the PATH, such as {@code redis-cli}, if any. */
@@ -140,13 +150,12 @@ public record RedisBinary(Path path, String version, Origin origin) {
             throw new RedisProcessException("This installation has no embedded server. Install Redis or Valkey, so that"
                     + " redis-server or valkey-server is on the PATH, or use Slotkeeper's tar archive.");
         }
-        Path file = EmbeddedRedis.extract();
-        return new RedisBinary(file, RedisVersionProbe.read(file), Origin.EMBEDDED);
+        return probe(EmbeddedRedis.extract(), Origin.EMBEDDED);
     }
 
     /** Returns whether the binary is Valkey, regardless of its file name. */
     public boolean isValkey() {
-        return RedisVersionProbe.isValkey(path);
+        return outputOf(path, "--version").startsWith("Valkey");
     }
 
     /** Returns whether the server supports {@code FUNCTION}. The embedded server does not. */
@@ -163,7 +172,8 @@ public record RedisBinary(Path path, String version, Origin origin) {
 
     /** Returns whether the server was built with TLS. */
     public boolean hasTls() {
-        return RedisVersionProbe.hasTls(path);
+        // Every server rejects the maxmemory value, so it exits immediately.
+        return !outputOf(path, "--tls-port", "0", "--maxmemory", "none").contains("'tls-port");
     }
 
     /**
@@ -172,7 +182,9 @@ public record RedisBinary(Path path, String version, Origin origin) {
      */
     List<String> vectorSetArguments() {
         String setting = "vset-force-single-threaded-execution";
-        return major() >= 8 && RedisVersionProbe.accepts(path, setting, "yes")
+        // Without a port, the server exits right after it has checked its configuration.
+        return major() >= 8
+                        && outputOf(path, "--port", "0", "--" + setting, "yes").contains("not listen anywhere")
                 ? List.of("--" + setting, "yes")
                 : List.of();
     }
@@ -186,5 +198,50 @@ public record RedisBinary(Path path, String version, Origin origin) {
     public int major() {
         String head = version.split("\\.", 2)[0];
         return head.chars().allMatch(Character::isDigit) && !head.isEmpty() ? Integer.parseInt(head) : 0;
+    }
+
+    private static String outputOf(Path binary, String... arguments) {
+        try {
+            // Use a file instead of a pipe: reading a pipe would block forever if the program did not exit.
+            Path output = Files.createTempFile("redis-version", ".txt");
+            try {
+                List<String> command = new ArrayList<>(List.of(arguments));
+                command.add(0, binary.toString());
+                Process process = new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile())
+                        .start();
+                awaitExit(binary, process);
+                return Files.readString(output, StandardCharsets.UTF_8);
+            } finally {
+                Files.delete(output);
+            }
+        } catch (IOException e) {
+            throw new RedisProcessException(
+                    binary + " cannot be run: " + e.getMessage() + ". " + advice(String.valueOf(e.getMessage())), e);
+        }
+    }
+
+    private static void awaitExit(Path binary, Process process) {
+        try {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+                throw new RedisProcessException(
+                        binary + " did not exit within " + TIMEOUT_SECONDS + " s. " + advice(""));
+            }
+        } catch (InterruptedException e) {
+            process.destroyForcibly();
+            Thread.currentThread().interrupt();
+            throw new UncheckedIOException(
+                    new java.io.InterruptedIOException("interrupted while waiting for redis-server to exit"));
+        }
+    }
+
+    private static String advice(String output) {
+        String cause = output.contains("libssl") || output.contains("libcrypto")
+                ? "It needs OpenSSL 3 (libssl.so.3), which this machine lacks. "
+                : "";
+        return cause + "Install redis-server 6.2 or newer (Debian, Ubuntu: apt-get install redis-server)"
+                + " or specify another binary.";
     }
 }

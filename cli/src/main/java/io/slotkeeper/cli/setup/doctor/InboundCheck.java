@@ -6,25 +6,84 @@ import io.slotkeeper.cli.setup.inventory.Host;
 import io.slotkeeper.cli.setup.inventory.Port;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** Checks that the other hosts reach this one. Only they can open such connections, so this check looks for theirs. */
-record InboundCheck(Machine machine, Bundle bundle) {
+final class InboundCheck implements AutoCloseable {
+    static final String GREETING = "slotkeeper-doctor ";
+
     private static final String TOPIC = "inbound";
     private static final String ESTABLISHED = "01";
 
+    private final Machine machine;
+    private final Bundle bundle;
+    private final List<ServerSocket> sockets = new ArrayList<>();
+
+    /** The addresses that have connected to each open port so far. */
+    private final Map<Port, Set<InetAddress>> callers = new LinkedHashMap<>();
+
+    InboundCheck(Machine machine, Bundle bundle) {
+        this.machine = machine;
+        this.bundle = bundle;
+    }
+
+    /**
+     * Listens on those of the ports that are free in place of their services, so that a firewall can be tested before the installation. A
+     * listener sends its clock, reads nothing, and records who has connected.
+     */
+    void listen(List<Port> ports) throws IOException {
+        for (Port port : ports) {
+            ServerSocket socket = new ServerSocket();
+            sockets.add(socket);
+            try {
+                socket.bind(new InetSocketAddress(port.host().address(), port.number()));
+            } catch (IOException e) {
+                // The port's service runs already, and answers the other hosts itself.
+                continue;
+            }
+            Set<InetAddress> addresses = ConcurrentHashMap.newKeySet();
+            callers.put(port, addresses);
+            Thread.ofPlatform().name("doctor-" + port.number()).daemon().start(() -> serve(socket, addresses));
+        }
+    }
+
+    private static void serve(ServerSocket socket, Set<InetAddress> addresses) {
+        while (!socket.isClosed()) {
+            try (Socket caller = socket.accept()) {
+                caller.getOutputStream()
+                        .write((GREETING + System.currentTimeMillis()).getBytes(StandardCharsets.US_ASCII));
+                addresses.add(caller.getInetAddress());
+            } catch (IOException e) {
+                // The caller has gone, or the listener was closed.
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (ServerSocket socket : sockets) {
+            socket.close();
+        }
+    }
+
     /** Checks that each host has connected to all the listeners that it needs. */
-    List<CheckResult> ofListeners(Map<Port, Set<InetAddress>> callers) {
+    List<CheckResult> ofListeners() {
         List<CheckResult> findings = new ArrayList<>();
         for (Host host : others()) {
             List<Port> needed = callers.keySet().stream()

@@ -9,21 +9,35 @@ import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.procedures.redis.NodeAddress;
 import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /** Connects to the ports that this host needs on the others, and compares the clocks. A port that has answered is not tried again. */
 final class OutboundCheck {
     private static final int PARALLEL_PROBES = 64;
     private static final long MAX_CLOCK_OFFSET_MILLIS = 1000;
+    private static final int CONNECT_MILLIS = 3000;
+    private static final int GREETING_MILLIS = 300;
+    private static final String REFUSED = "connection refused";
+
+    /**
+     * The result of one connection.
+     *
+     * @param failure why the connection failed; empty if it succeeded
+     * @param clockOffsetMillis how far that host's clock is ahead, if a listener of {@link InboundCheck} has answered
+     */
+    private record PortProbe(Port port, Optional<String> failure, Optional<Long> clockOffsetMillis) {}
 
     private final Machine machine;
     private final Bundle bundle;
@@ -46,7 +60,12 @@ final class OutboundCheck {
 
     /** @param expectOpen whether a refused connection is a failure, because a service or a listener should be there */
     List<CheckResult> check(boolean expectOpen) {
-        probe();
+        needed.stream()
+                .filter(port -> !results.containsKey(port)
+                        || results.get(port).failure().isPresent())
+                .gather(Gatherers.mapConcurrent(PARALLEL_PROBES, this::probe))
+                .toList()
+                .forEach(result -> results.put(result.port(), result));
         List<CheckResult> findings = new ArrayList<>();
         results.values().stream()
                 .collect(Collectors.groupingBy(result -> result.port().host(), LinkedHashMap::new, Collectors.toList()))
@@ -57,18 +76,32 @@ final class OutboundCheck {
         return findings;
     }
 
-    private void probe() {
-        ExecutorService threads = Executors.newFixedThreadPool(PARALLEL_PROBES);
+    /** Connects from this host's address, by which a listener recognizes it. */
+    private PortProbe probe(Port port) {
+        try (Socket socket = new Socket()) {
+            socket.bind(new InetSocketAddress(bundle.host().address(), 0));
+            socket.connect(new InetSocketAddress(port.host().address(), port.number()), CONNECT_MILLIS);
+            return new PortProbe(port, Optional.empty(), greetingOffset(socket));
+        } catch (IOException e) {
+            boolean refused = e instanceof ConnectException
+                    && String.valueOf(e.getMessage()).contains("refused");
+            String reason =
+                    refused ? REFUSED : e instanceof UnknownHostException ? "unknown host name" : e.getMessage();
+            return new PortProbe(port, Optional.of(String.valueOf(reason)), Optional.empty());
+        }
+    }
+
+    private static Optional<Long> greetingOffset(Socket socket) {
         try {
-            List<CompletableFuture<PortProbe>> probes = needed.stream()
-                    .filter(port -> !results.containsKey(port)
-                            || results.get(port).failure().isPresent())
-                    .map(port -> CompletableFuture.supplyAsync(
-                            () -> PortProbe.of(bundle.host().address(), port), threads))
-                    .toList();
-            probes.stream().map(CompletableFuture::join).forEach(result -> results.put(result.port(), result));
-        } finally {
-            threads.shutdown();
+            socket.setSoTimeout(GREETING_MILLIS);
+            String greeting = new String(socket.getInputStream().readNBytes(64), StandardCharsets.US_ASCII);
+            return greeting.matches(InboundCheck.GREETING + "[0-9]{1,18}")
+                    ? Optional.of(Long.parseLong(greeting.substring(InboundCheck.GREETING.length()))
+                            - System.currentTimeMillis())
+                    : Optional.empty();
+        } catch (IOException e) {
+            // The real services send no greeting.
+            return Optional.empty();
         }
     }
 
@@ -81,7 +114,7 @@ final class OutboundCheck {
                         LinkedHashMap::new,
                         Collectors.mapping(probe -> String.valueOf(probe.port().number()), Collectors.joining(", "))))
                 .forEach((reason, ports) -> findings.add(
-                        reason.equals(PortProbe.REFUSED)
+                        reason.equals(REFUSED)
                                 ? new CheckResult(
                                         expectOpen ? CheckResult.Level.FAIL : CheckResult.Level.WARN,
                                         "outbound",

@@ -1,13 +1,16 @@
 package io.slotkeeper.cli.setup.doctor;
 
+import io.slotkeeper.agent.health.FailoverChecks;
 import io.slotkeeper.cli.setup.host.InstallPlan;
 import io.slotkeeper.cli.setup.host.Machine;
+import io.slotkeeper.cli.setup.host.ServerConfig;
 import io.slotkeeper.cli.setup.host.ServerProbe;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Host;
 import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.Port;
 import io.slotkeeper.net.PemCertificates;
+import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -59,7 +63,7 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         findings.addAll(ports(servers));
         findings.add(certificates(Instant.now()));
         for (ServerProbe server : servers) {
-            findings.addAll(CommandCheck.of(server));
+            findings.addAll(commands(server));
         }
         return findings;
     }
@@ -126,18 +130,16 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         InstallPlan.installedBundle(machine, bundle.namespace())
                 .filter(Bundle::hasCoordinator)
                 .ifPresent(before -> known.add(before.namespace().coordinatorUnit()));
-        // A named installation may share the host with one that was installed by hand.
-        return !bundle.namespace().isDefault()
-                ? List.of()
-                : fileNames("/etc/systemd/system/multi-user.target.wants", "slotkeeper-{agent@*,coordinator}.service")
-                        .stream()
-                        .filter(unit -> !known.contains(unit))
-                        .map(
-                                unit -> CheckResult.fail(
-                                        "host",
-                                        unit + " is enabled, but the inventory does not list it."
-                                                + " Add it to the inventory, or take it out of service and run `systemctl disable --now` on it."))
-                        .toList();
+        return fileNames("/etc/systemd/system/multi-user.target.wants", "slotkeeper-{agent@*,coordinator}.service")
+                .stream()
+                // A named installation may share the host with one that was installed by hand.
+                .filter(unit -> bundle.namespace().isDefault() && !known.contains(unit))
+                .map(
+                        unit -> CheckResult.fail(
+                                "host",
+                                unit + " is enabled, but the inventory does not list it."
+                                        + " Add it to the inventory, or take it out of service and run `systemctl disable --now` on it."))
+                .toList();
     }
 
     private List<CheckResult> unlistedServerFiles() throws IOException {
@@ -229,5 +231,66 @@ public record Prerequisites(Machine machine, Bundle bundle) {
                         now.isBefore(expiry) ? CheckResult.Level.WARN : CheckResult.Level.FAIL,
                         "secrets",
                         text + " Run `slotkeeper setup` again, and install the new bundle.");
+    }
+
+    /** Checks the commands of the agent's {@link FailoverChecks} before there is an agent. What refuses an adoption is a failure here. */
+    private static List<CheckResult> commands(ServerProbe server) throws IOException {
+        InventoryNode node = server.node();
+        ServerConfig config = server.config();
+        String file = server.layout().configFile();
+        boolean running = server.isRunning();
+        boolean standalone = node.group().isPresent();
+        String role = unusable(server, running, FailoverChecks.roleCommands(standalone));
+        String repair = unusable(server, running, FailoverChecks.repairCommands(standalone));
+        String subject = "The agent of " + node.name();
+        String remedy = " Enable or rename them in " + file + ", and grant them to the agent's user.";
+        List<CheckResult> findings = new ArrayList<>();
+        if (!role.isEmpty()) {
+            findings.add(CheckResult.fail(
+                    "commands", subject + " cannot run commands that a failover needs: " + role + "." + remedy));
+        }
+        if (!repair.isEmpty()) {
+            findings.add(CheckResult.warn(
+                    "commands",
+                    subject + " cannot run commands that switchovers or repairs need: " + repair + "." + remedy));
+        }
+        String renamed = config.renamedCommands().entrySet().stream()
+                .filter(entry -> !entry.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.joining(", "));
+        if (!renamed.isEmpty()) {
+            findings.add(CheckResult.warn(
+                    "commands",
+                    file + " renames " + renamed + ". The agent gets the new names, which must"
+                            + " be the same on all servers. Slot migrations and backups use the original names."));
+        }
+        return findings.isEmpty()
+                ? List.of(
+                        CheckResult.ok("commands", "No command that " + node.name() + " needs is disabled or denied."))
+                : findings;
+    }
+
+    private static String unusable(ServerProbe server, boolean running, List<String> samples) {
+        return samples.stream()
+                .filter(sample -> isUnusable(server, running, sample))
+                .map(FailoverChecks::commandName)
+                .collect(Collectors.joining(", "));
+    }
+
+    private static boolean isUnusable(ServerProbe server, boolean running, String sample) {
+        List<String> words = new ArrayList<>(List.of(sample.split(" ")));
+        words.set(0, server.config().renamedCommands().getOrDefault(words.get(0), words.get(0)));
+        if (words.get(0).isEmpty()) {
+            return true;
+        }
+        words.addAll(0, List.of("ACL", "DRYRUN", server.node().access().user().orElse("default")));
+        try {
+            ServerReply dryRun = running ? server.ask(words.toArray(String[]::new)) : null;
+            // A denial is a string that gives the reason. An error means that the dry run itself is not possible.
+            return dryRun != null && !dryRun.isError() && !dryRun.text().equals("OK");
+        } catch (IOException e) {
+            // The installation plan reports a server that does not answer.
+            return false;
+        }
     }
 }

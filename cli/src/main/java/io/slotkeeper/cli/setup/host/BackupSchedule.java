@@ -56,7 +56,7 @@ record BackupSchedule(Bundle bundle, Backups backups) {
                 .filter(to -> to.startsWith("/") && Files.notExists(machine.path(to)))
                 .ifPresent(to -> changes.add(
                         new Change("create the directory " + to, List.of(), () -> createTarget(machine, to))));
-        boolean enabled = machine.property(timer, "UnitFileState").equals("enabled");
+        boolean enabled = machine.isEnabled(timer);
         if (schedule.isPresent() != enabled) {
             changes.add(Change.systemctl(machine, enabled ? "stop" : "start", timer));
             changes.add(Change.systemctl(machine, enabled ? "disable" : "enable", timer));

@@ -45,4 +45,13 @@ public record Change(String summary, List<String> details, Action action) {
     static Change daemonReload(Machine machine) {
         return new Change("systemctl daemon-reload", List.of(), () -> machine.run("systemctl", "daemon-reload"));
     }
+
+    /** Returns this step with further work before and after it. */
+    Change between(Action before, Action after) {
+        return new Change(summary, details, () -> {
+            before.run();
+            action.run();
+            after.run();
+        });
+    }
 }

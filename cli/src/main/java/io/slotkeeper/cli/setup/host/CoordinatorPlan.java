@@ -85,7 +85,7 @@ final class CoordinatorPlan {
 
     private void readMembers() {
         try {
-            request(siteUrls(), "GET", MEMBERS, "")
+            request(bundle.siteUrls(), "GET", MEMBERS, "")
                     .path("coordinators")
                     .forEach(member -> members.put(
                             member.path("id").asText(), member.path("address").asText()));
@@ -164,17 +164,13 @@ final class CoordinatorPlan {
         });
     }
 
-    private List<URI> siteUrls() {
-        return bundle.inventory().urlsOf(bundle.inventory().coordinatorsBeside(bundle.host()));
-    }
-
     private URI ownUrl() {
         return URI.create("https://" + bundle.host().endpoint(namespace.port(Port.API)));
     }
 
     /** Returns the URLs with this host's last, because it may not be serving. */
     private List<URI> otherUrls() {
-        return siteUrls().stream()
+        return bundle.siteUrls().stream()
                 .sorted(Comparator.comparing(ownUrl()::equals))
                 .toList();
     }

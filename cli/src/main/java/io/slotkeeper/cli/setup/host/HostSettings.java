@@ -36,6 +36,10 @@ public final class HostSettings {
     private static final String BESIDE_SENTINEL = "topology-port: \"" + Port.TOPOLOGY_BESIDE_SENTINEL + "\"";
 
     final Set<HostFile> files = new LinkedHashSet<>();
+
+    /** The coordinator, the host agent and the sidecars, in this order. */
+    final List<Service> services = new ArrayList<>();
+
     final List<Service> sidecars = new ArrayList<>();
     final Optional<Service> hostAgent;
 
@@ -338,7 +342,8 @@ public final class HostSettings {
 
     private Service service(String unit, String command, List<HostFile> settings, Map<String, String> environment) {
         files.addAll(settings);
-        return new Service(unit, command, settings, environment);
+        services.add(new Service(unit, command, settings, environment));
+        return services.getLast();
     }
 
     private String addSecret(String name, String text, String user) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.setup.host;
 
+import io.slotkeeper.cli.config.TextFiles;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.Namespace;
@@ -8,11 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +26,10 @@ public final class InstallPlan {
     private final Machine machine;
     private final Bundle bundle;
     private final Optional<Bundle> installed;
+
+    /** The digests of the files as {@code install} has left them, by path. They tell a change on the host from a change of the bundle. */
+    private final Map<String, String> digests = new TreeMap<>();
+
     private final List<Change> changes = new ArrayList<>();
     private final List<Change> finalChanges = new ArrayList<>();
     private final List<String> obstacles = new ArrayList<>();
@@ -37,12 +44,9 @@ public final class InstallPlan {
         this.installed = installedBundle(machine, bundle.namespace());
         List<ServerProbe> servers = servers(bundle);
         HostSettings settings = new HostSettings(machine, bundle, servers);
-        InstalledFiles record = new InstalledFiles(machine, bundle.namespace(), this::installedFiles);
+        readDigests();
         List<Service> starting = new ArrayList<>();
-        for (Service service : Stream.of(
-                        settings.coordinator.stream(), settings.hostAgent.stream(), settings.sidecars.stream())
-                .flatMap(services -> services)
-                .toList()) {
+        for (Service service : settings.services) {
             if (service.needsStart(machine)) {
                 starting.add(service);
             }
@@ -53,10 +57,10 @@ public final class InstallPlan {
                 installed,
                 settings.coordinator.filter(starting::contains).isPresent());
         obstacles.addAll(coordinator.obstacles);
-        findConflicts(settings, record);
+        findConflicts(settings);
 
         changes.addAll(coordinator.beforeStart);
-        planFiles(settings, record, starting);
+        planFiles(settings, starting);
         for (ServerProbe server : servers) {
             planServer(server);
         }
@@ -64,18 +68,15 @@ public final class InstallPlan {
             changes.addAll(settings.coordinator.get().changes(machine));
         }
         changes.addAll(coordinator.afterStart);
-        planAgents(settings, record);
+        planAgents(settings);
         changes.addAll(BackupSchedule.changes(machine, bundle));
-        record.obsolete(settings.files).stream()
+        obsolete(settings.files).stream()
                 .filter(path -> !isServerFile(path))
-                .forEach(path -> finalChanges.add(deletion(path, record)));
+                .forEach(path -> finalChanges.add(deletion(path)));
         changes.addAll(finalChanges);
         HostFile.secret(bundle.namespace().installedBundle(), bundle.toJson(), "root")
                 .change(machine)
-                .ifPresent(write -> changes.add(new Change(write.summary(), write.details(), () -> {
-                    record.record(settings.files);
-                    write.action().run();
-                })));
+                .ifPresent(write -> changes.add(write.between(() -> record(settings.files), () -> {})));
         if (HostSettings.isBesideSentinel(machine, bundle)) {
             notes.add("Its topology port is " + Port.TOPOLOGY_BESIDE_SENTINEL + ", because " + Port.TOPOLOGY
                     + " was in use.");
@@ -138,37 +139,72 @@ public final class InstallPlan {
         return servers;
     }
 
-    private Set<HostFile> installedFiles() throws IOException {
-        return installed.isEmpty()
-                ? Set.of()
-                : new HostSettings(machine, installed.get(), servers(installed.get())).files;
+    private String digestFile() {
+        return bundle.namespace().file("installed.sha256");
     }
 
-    private void findConflicts(HostSettings settings, InstalledFiles record) throws IOException {
+    private void readDigests() throws IOException {
+        Path file = machine.path(digestFile());
+        if (Files.exists(file)) {
+            Files.readAllLines(file).stream()
+                    .map(line -> line.split(" +", 2))
+                    .filter(words -> words.length == 2)
+                    .forEach(words -> digests.put(words[1], words[0]));
+        } else if (installed.isPresent()) {
+            // Release 0.4.0 has installed the host without digests.
+            new HostSettings(machine, installed.get(), servers(installed.get()))
+                    .files.forEach(each -> digests.put(each.path(), TextFiles.digest(each.content())));
+        }
+    }
+
+    /** Returns whether writing the file would undo an edit or a deletion on the host. */
+    private boolean isChangedOnHost(HostFile wanted) throws IOException {
+        return digests.containsKey(wanted.path())
+                && !wanted.hasContent(machine)
+                && !wanted.current(machine).map(TextFiles::digest).equals(Optional.of(digests.get(wanted.path())));
+    }
+
+    /** Returns the files that are no longer needed. A server may still use a certificate, and two YAML files are the package's. */
+    private List<String> obsolete(Collection<HostFile> wanted) {
+        return digests.keySet().stream()
+                .filter(path -> !path.matches(".*\\.(crt|key)|" + Namespace.ROOT + "(agent|coordinator)\\.yaml")
+                        && wanted.stream().noneMatch(file -> file.path().equals(path)))
+                .toList();
+    }
+
+    /** Records files that have their wanted content now. */
+    private void record(Collection<HostFile> files) throws IOException {
+        files.forEach(file -> digests.put(file.path(), TextFiles.digest(file.content())));
+        String text = digests.entrySet().stream()
+                .map(entry -> entry.getValue() + "  " + entry.getKey())
+                .collect(Collectors.joining("\n"));
+        HostFile.secret(digestFile(), text, "root").write(machine);
+    }
+
+    private void findConflicts(HostSettings settings) throws IOException {
         if (installed.filter(other -> !bundle.descendsFrom(other)).isPresent()) {
             conflicts.add(
                     "The installed bundle has changes that this one lacks: this one is older, or comes from an outdated copy"
                             + " of the setup directory.");
         }
         for (HostFile file : settings.files) {
-            if (record.isChangedOnHost(file)) {
+            if (isChangedOnHost(file)) {
                 conflicts.add(file.path() + " was changed on this host.");
             }
         }
     }
 
-    private void planFiles(HostSettings settings, InstalledFiles record, List<Service> starting) throws IOException {
+    private void planFiles(HostSettings settings, List<Service> starting) throws IOException {
+        Change.Action markOutdated = () -> {
+            for (Service service : starting) {
+                service.markOutdated(machine);
+            }
+        };
         boolean units = false;
         for (HostFile file : settings.files) {
             Optional<Change> change = isServerFile(file.path()) ? Optional.empty() : file.change(machine);
             units |= change.isPresent() && file.path().startsWith("/etc/systemd/");
-            change.ifPresent(write -> changes.add(new Change(write.summary(), write.details(), () -> {
-                for (Service service : starting) {
-                    service.markOutdated(machine);
-                }
-                write.action().run();
-                record.record(List.of(file));
-            })));
+            change.ifPresent(write -> changes.add(write.between(markOutdated, () -> record(List.of(file)))));
         }
         String servers = bundle.namespace().serverDirectory();
         if (settings.hostAgent.isPresent() && Files.notExists(machine.path(servers))) {
@@ -190,20 +226,22 @@ public final class InstallPlan {
         return path.startsWith(bundle.namespace().serverDirectory() + "/");
     }
 
-    private static Change deletion(String path, InstalledFiles record) {
-        return new Change("delete " + path, List.of(), () -> record.delete(path));
+    private Change deletion(String path) {
+        return new Change("delete " + path, List.of(), () -> {
+            Files.deleteIfExists(machine.path(path));
+            digests.remove(path);
+            record(List.of());
+        });
     }
 
-    private void planAgents(HostSettings settings, InstalledFiles record) throws IOException {
-        record.obsolete(settings.files).stream()
-                .filter(this::isServerFile)
-                .forEach(path -> changes.add(deletion(path, record)));
+    private void planAgents(HostSettings settings) throws IOException {
+        obsolete(settings.files).stream().filter(this::isServerFile).forEach(path -> changes.add(deletion(path)));
         if (settings.hostAgent.isPresent()) {
             Service hostAgent = settings.hostAgent.get();
             changes.addAll(hostAgent.changes(machine));
             int before = changes.size();
             for (Map.Entry<InventoryNode, HostFile> server : settings.serverFiles.entrySet()) {
-                planHostedAgent(server.getKey(), server.getValue(), record);
+                planHostedAgent(server.getKey(), server.getValue());
             }
             if (changes.size() > before) {
                 changes.add(new Change(
@@ -216,21 +254,16 @@ public final class InstallPlan {
     }
 
     /** A sidecar is replaced only by a host agent that has joined, and one at a time, so that each node lacks an agent for about a second. */
-    private void planHostedAgent(InventoryNode node, HostFile file, InstalledFiles record) throws IOException {
+    private void planHostedAgent(InventoryNode node, HostFile file) throws IOException {
         boolean replacesSidecar = machine.isRunning(node.agentUnit());
         if (replacesSidecar) {
             changes.add(awaitPort("the host agent", bundle.namespace().port(Port.HOST_AGENT)));
         }
-        if (replacesSidecar
-                || machine.property(node.agentUnit(), "UnitFileState").equals("enabled")) {
+        if (replacesSidecar || machine.isEnabled(node.agentUnit())) {
             changes.add(Change.systemctl(machine, "disable", node.agentUnit()));
             changes.add(Change.systemctl(machine, "stop", node.agentUnit()));
         }
-        file.change(machine)
-                .ifPresent(write -> changes.add(new Change(write.summary(), write.details(), () -> {
-                    write.action().run();
-                    record.record(List.of(file));
-                })));
+        file.change(machine).ifPresent(write -> changes.add(write.between(() -> {}, () -> record(List.of(file)))));
         if (replacesSidecar) {
             changes.add(awaitPort("agent " + node.name(), node.httpPort()));
         }
@@ -253,14 +286,14 @@ public final class InstallPlan {
                                 && same.access().user().equals(node.access().user()))
                         .flatMap(same -> before.passwordsOf(same).stream()))
                 .toList();
-        ServerPlan plan = ServerPlan.of(server, former);
-        LiveSettings live = new LiveSettings(server, plan.replacesLogin() ? List.of() : former);
-        changes.addAll(plan.changes());
+        ServerPlan plan = new ServerPlan(server, former);
+        LiveSettings live = new LiveSettings(server, plan.hasLogin ? former : List.of());
+        changes.addAll(plan.changes);
         changes.addAll(live.changes());
         finalChanges.addAll(live.finalChanges());
-        obstacles.addAll(plan.obstacles());
-        plan.usage().ifPresent(why -> serversInUse.add(server.layout().unit() + " " + why));
-        if (plan.replacesLogin()
+        obstacles.addAll(plan.obstacles);
+        plan.consent.ifPresent(why -> serversInUse.add(server.layout().unit() + " " + why));
+        if (!plan.hasLogin
                 && !server.config().text().isEmpty()
                 && !Collections.disjoint(former, bundle.passwordsOf(node))) {
             conflicts.add("The password of " + node.name() + " was changed on this host.");

@@ -1,8 +1,8 @@
 package io.slotkeeper.cli.setup.host;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.cli.config.TextFiles;
 import io.slotkeeper.cli.setup.inventory.Bundle;
-import io.slotkeeper.cli.setup.inventory.TextFiles;
 import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -66,6 +66,10 @@ public interface Machine {
         return property(unit, "LoadState").equals("loaded");
     }
 
+    default boolean isEnabled(String unit) throws IOException {
+        return property(unit, "UnitFileState").equals("enabled");
+    }
+
     /** Returns whether a unit has a process. A unit that waits for its next restart has none. */
     default boolean isRunning(String unit) throws IOException {
         return !property(unit, "MainPID").matches("0?");

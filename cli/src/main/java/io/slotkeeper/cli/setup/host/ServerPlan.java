@@ -1,7 +1,9 @@
 package io.slotkeeper.cli.setup.host;
 
+import io.slotkeeper.cli.config.TextFiles;
 import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -9,78 +11,106 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The changes to one server. A running server is stopped before its files change, so an interrupted installation never leaves one
  * running with outdated settings.
  *
- * @param obstacles what no flag overrides, as sentences with their remedies
- * @param usage why the changes need the user's consent; empty if the server is unused or does not change
- * @param replacesLogin whether the changes give the server the bundle's password in place of another
+ * <p>Directives are compared by value and only ever appended, so the user's own lines stay, and a file that CONFIG REWRITE has rearranged
+ * needs no change.
  */
-record ServerPlan(List<Change> changes, List<String> obstacles, Optional<String> usage, boolean replacesLogin) {
+final class ServerPlan {
     private static final String DROP_INS = "/usr/share/slotkeeper/systemd/";
+    private static final String COMMENT = "# Added by `slotkeeper install`.";
+    private static final String VECTOR_SETS = "vset-force-single-threaded-execution";
+
+    final List<Change> changes = new ArrayList<>();
+
+    /** What no flag overrides, as sentences with their remedies. */
+    final List<String> obstacles = new ArrayList<>();
+
+    /** Why the changes need the user's consent; empty if the server is unused or does not change. */
+    Optional<String> consent = Optional.empty();
+
+    /** Whether the server has a password of this installation, which is then changed without a restart. If not, the changes replace its login. */
+    boolean hasLogin = true;
+
+    private final ServerProbe probe;
+    private final Machine machine;
+    private final InventoryNode node;
+    private final ServerConfig config;
+
+    /** The directives that the config file lacks. */
+    private final List<String> directives = new ArrayList<>();
 
     /** @param former the passwords that the last installation gave the server */
-    static ServerPlan of(ServerProbe probe, List<String> former) throws IOException {
+    ServerPlan(ServerProbe probe, List<String> former) throws IOException {
+        this.probe = probe;
+        this.machine = probe.machine();
+        this.node = probe.node();
+        this.config = probe.config();
         if (probe.layout().inPlace()) {
-            return new ServerPlan(List.of(), obstaclesInPlace(probe), Optional.empty(), false);
+            obstacles.addAll(obstaclesInPlace());
+        } else {
+            plan(former);
         }
-        Machine machine = probe.machine();
-        ServerConfig config = probe.config();
+    }
+
+    private void plan(List<String> former) throws IOException {
         String unit = probe.layout().unit();
         Optional<String> usage = probe.usage();
         boolean running = probe.isRunning();
-        boolean hasLogin = (running && probe.login().isPresent())
+        hasLogin = (running && probe.login().isPresent())
                 || config.value("requirepass")
-                        .filter(password ->
-                                probe.bundle().passwordsOf(probe.node()).contains(password)
-                                        || (!running && former.contains(password)))
+                        .filter(password -> probe.bundle().passwordsOf(node).contains(password)
+                                || (!running && former.contains(password)))
                         .isPresent();
-        List<String> directives = ServerDirectives.missing(probe, usage.isEmpty(), hasLogin);
-        Optional<Change> bootGuard = bootGuard(probe);
+        findMissingDirectives(usage.isEmpty());
+        Optional<Change> bootGuard = bootGuard();
         boolean reconfigure = !directives.isEmpty() || bootGuard.isPresent();
 
-        List<Change> changes = new ArrayList<>();
         if (reconfigure && running) {
             changes.add(
                     usage.isPresent()
                             ? new Change("save the keys of " + unit + ", unless it has an AOF", List.of(), probe::save)
-                            : new Change(
-                                    "check that " + unit + " is still unused", List.of(), () -> requireUnused(probe)));
+                            : new Change("check that " + unit + " is still unused", List.of(), this::requireUnused));
             changes.add(Change.systemctl(machine, "stop", unit));
         }
         if (config.text().isEmpty()) {
-            changes.add(dataDirectory(probe));
+            changes.add(dataDirectory());
         }
+        String added = directives.isEmpty()
+                ? ""
+                : (config.text().isEmpty() ? "" : "\n") + COMMENT + "\n" + String.join("\n", directives) + "\n";
         new HostFile(
                         probe.layout().configFile(),
-                        ServerDirectives.append(config, directives),
+                        config.text() + added,
                         probe.layout().user(),
                         "rw-r-----",
                         true)
                 .change(machine)
                 .ifPresent(changes::add);
         bootGuard.ifPresent(changes::add);
-        if (!machine.property(unit, "UnitFileState").equals("enabled")) {
+        if (!machine.isEnabled(unit)) {
             changes.add(Change.systemctl(machine, "enable", unit));
         }
         if (reconfigure || !running) {
             changes.add(Change.daemonReload(machine));
             changes.add(Change.systemctl(machine, "start", unit));
         }
-        return new ServerPlan(changes, obstacles(probe, hasLogin, usage), usage.filter(why -> reconfigure), !hasLogin);
+        obstacles.addAll(obstacles(usage));
+        consent = usage.filter(_ -> reconfigure);
     }
 
-    private static void requireUnused(ServerProbe probe) throws IOException {
+    private void requireUnused() throws IOException {
         Optional<String> usage = probe.usage();
         if (usage.isPresent()) {
             throw new IOException(probe.layout().unit() + " " + usage.get() + " now");
         }
     }
 
-    private static List<String> obstaclesInPlace(ServerProbe probe) throws IOException {
-        InventoryNode node = probe.node();
+    private List<String> obstaclesInPlace() throws IOException {
         if (probe.login().isEmpty()) {
             return List.of("The existing server " + node.host().endpoint(node.activePort())
                     + " does not answer, or has another login than the"
@@ -94,10 +124,7 @@ record ServerPlan(List<Change> changes, List<String> obstacles, Optional<String>
         return List.of();
     }
 
-    private static List<String> obstacles(ServerProbe probe, boolean hasLogin, Optional<String> usage) {
-        Machine machine = probe.machine();
-        InventoryNode node = probe.node();
-        ServerConfig config = probe.config();
+    private List<String> obstacles(Optional<String> usage) {
         List<String> obstacles = new ArrayList<>();
         String file = probe.layout().configFile();
         if (config.text().isEmpty() && !node.isInstance()) {
@@ -128,8 +155,7 @@ record ServerPlan(List<Change> changes, List<String> obstacles, Optional<String>
         return obstacles;
     }
 
-    private static Change dataDirectory(ServerProbe probe) {
-        Machine machine = probe.machine();
+    private Change dataDirectory() {
         String name = probe.instanceDirectory();
         return new Change("create the directory " + name, List.of(), () -> {
             Path directory = machine.path(name);
@@ -142,11 +168,9 @@ record ServerPlan(List<Change> changes, List<String> obstacles, Optional<String>
     }
 
     /** An existing file is kept, because it may be a copy that the user has edited. {@code doctor} checks its effect. */
-    private static Optional<Change> bootGuard(ServerProbe probe) {
-        Machine machine = probe.machine();
+    private Optional<Change> bootGuard() {
         String name = probe.layout().bootGuard();
-        String target =
-                DROP_INS + probe.layout().user() + "-server" + (probe.node().isInstance() ? "@" : "") + ".conf";
+        String target = DROP_INS + probe.layout().user() + "-server" + (node.isInstance() ? "@" : "") + ".conf";
         Path link = machine.path(name);
         return Files.exists(link)
                 ? Optional.empty()
@@ -155,5 +179,72 @@ record ServerPlan(List<Change> changes, List<String> obstacles, Optional<String>
                     Files.deleteIfExists(link);
                     Files.createSymbolicLink(link, machine.path(target));
                 }));
+    }
+
+    /** @param unused whether the server has no data */
+    private void findMissingDirectives(boolean unused) throws IOException {
+        if (config.text().isEmpty()) {
+            addNewInstance();
+        }
+        addAddress();
+        if (node.group().isEmpty()) {
+            require("cluster-enabled", "yes");
+            require("cluster-replica-no-failover", "yes");
+            require("cluster-allow-replica-migration", "no");
+            require("cluster-require-full-coverage", "no");
+        }
+        // A server that starts with a new `appendonly yes` ignores its RDB. Later runs leave the setting to the user.
+        if (unused && !config.text().contains(COMMENT)) {
+            require("appendonly", "yes");
+        }
+        if (knows(machine.path("/usr/bin/" + probe.layout().user() + "-server"), VECTOR_SETS)) {
+            require(VECTOR_SETS, "yes");
+        }
+        if (!hasLogin) {
+            addLogin(probe.bundle().passwordsOf(node).get(0));
+        }
+        if (!hasLogin || node.access().tlsPort().isEmpty() || !probe.isRunning()) {
+            ServerTls.missing(node, config, probe.bundle().namespace()).forEach(this::require);
+        }
+    }
+
+    private void addNewInstance() {
+        String name = probe.layout().user();
+        require("port", Integer.toString(node.port()));
+        require("dir", probe.instanceDirectory());
+        require("pidfile", "/run/" + name + "-" + node.name() + "/" + name + "-server.pid");
+        require("logfile", "/var/log/" + name + "/" + name + "-server-" + node.name() + ".log");
+    }
+
+    private void addLogin(String password) {
+        require("requirepass", password);
+        require("masterauth", password);
+        node.access().user().ifPresent(user -> {
+            directives.add("user " + user + " on #" + TextFiles.digest(password) + " ~* &* +@all");
+            require("masteruser", user);
+        });
+    }
+
+    private void addAddress() {
+        String address = node.host().address();
+        // Without the directive, an existing server listens on all addresses.
+        String bind = config.value("bind").orElse(config.text().isEmpty() ? "127.0.0.1" : "* -::*");
+        Set<String> sufficient = address.contains(":") ? Set.of(address, "::*", "::") : Set.of(address, "*", "0.0.0.0");
+        if (List.of(bind.split(" ")).stream().noneMatch(each -> sufficient.contains(each.replaceFirst("^-", "")))) {
+            directives.add("bind " + address + " " + bind);
+        }
+    }
+
+    private void require(String name, String value) {
+        if (config.value(name).filter(value::equals).isEmpty()) {
+            directives.add(name + " "
+                    + (value.matches("[\\w./-]+") ? value : '"' + value.replaceAll("[\"\\\\]", "\\\\$0") + '"'));
+        }
+    }
+
+    /** A server refuses to start with a directive that it does not know, and its version does not tell which modules it has built in. */
+    private static boolean knows(Path program, String directive) throws IOException {
+        return Files.exists(program)
+                && Files.readString(program, StandardCharsets.ISO_8859_1).contains(directive);
     }
 }

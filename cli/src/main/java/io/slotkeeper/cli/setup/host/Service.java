@@ -21,15 +21,6 @@ record Service(String unit, String command, List<HostFile> settings, Map<String,
         Files.writeString(marker(machine), "");
     }
 
-    boolean hasSettings(Machine machine) throws IOException {
-        for (HostFile file : settings) {
-            if (!file.hasContent(machine)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     void checkSettings(Machine machine) throws IOException {
         var mistake = machine.checkSettings(command, settings.getFirst().path(), environment);
         if (mistake.isPresent()) {
@@ -38,12 +29,17 @@ record Service(String unit, String command, List<HostFile> settings, Map<String,
     }
 
     boolean needsStart(Machine machine) throws IOException {
-        return !hasSettings(machine) || Files.exists(marker(machine)) || !machine.isRunning(unit);
+        for (HostFile file : settings) {
+            if (!file.hasContent(machine)) {
+                return true;
+            }
+        }
+        return Files.exists(marker(machine)) || !machine.isRunning(unit);
     }
 
     List<Change> changes(Machine machine) throws IOException {
         List<Change> changes = new ArrayList<>();
-        if (!machine.property(unit, "UnitFileState").equals("enabled")) {
+        if (!machine.isEnabled(unit)) {
             changes.add(Change.systemctl(machine, "enable", unit));
         }
         if (needsStart(machine)) {

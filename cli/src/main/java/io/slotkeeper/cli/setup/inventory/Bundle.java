@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slotkeeper.cli.config.TextFiles;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -160,5 +162,10 @@ public record Bundle(
     @Override
     public String toString() {
         return "Bundle[" + host.name() + "]";
+    }
+
+    /** Returns the REST URLs of the coordinators of this host's site. */
+    public List<URI> siteUrls() {
+        return inventory.urlsOf(inventory.coordinatorsBeside(host));
     }
 }

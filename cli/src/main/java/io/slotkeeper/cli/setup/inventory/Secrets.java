@@ -3,6 +3,7 @@ package io.slotkeeper.cli.setup.inventory;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.cli.certs.CertificateAuthority;
 import io.slotkeeper.cli.certs.Tokens;
+import io.slotkeeper.cli.config.TextFiles;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.core.protocol.AgentScope;

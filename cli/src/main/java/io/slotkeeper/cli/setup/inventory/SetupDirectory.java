@@ -3,6 +3,7 @@ package io.slotkeeper.cli.setup.inventory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.slotkeeper.admin.ClientAccess;
 import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.cli.config.TextFiles;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.io.IOException;

@@ -51,14 +51,13 @@ class NetworkChecksTest {
 
     @Test
     void bothSidesSeeAConnectionToAListener() throws IOException {
-        try (Listeners listeners = new Listeners(ports)) {
-            assertThat(inbound.ofListeners(listeners.callers()))
-                    .extracting(CheckResult::level)
-                    .containsExactly(Level.FAIL);
+        try (inbound) {
+            inbound.listen(ports);
+            assertThat(inbound.ofListeners()).extracting(CheckResult::level).containsExactly(Level.FAIL);
 
             assertThat(outbound.check(true).get(0).level()).isEqualTo(Level.OK);
 
-            await().until(() -> !CheckResult.anyFailed(inbound.ofListeners(listeners.callers())));
+            await().until(() -> !CheckResult.anyFailed(inbound.ofListeners()));
         }
     }
 }

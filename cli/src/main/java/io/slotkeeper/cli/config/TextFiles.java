@@ -1,4 +1,4 @@
-package io.slotkeeper.cli.setup.inventory;
+package io.slotkeeper.cli.config;
 
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
@@ -54,8 +54,20 @@ public final class TextFiles {
     }
 
     /** Replaces a file atomically. Only its owner can read it, from the first byte on. */
-    static void writePrivate(Path file, String text) throws IOException {
-        Path partial = Files.createTempFile(file.getParent(), ".", ".part");
+    public static void writePrivate(Path file, String text) throws IOException {
+        write(file, "rw-------", text);
+    }
+
+    /** Replaces a file atomically. It has these permissions from the first byte on. */
+    public static void write(Path file, String permissions, String text) throws IOException {
+        Path directory = file.toAbsolutePath().getParent();
+        Path partial = isPosix(directory)
+                ? Files.createTempFile(
+                        directory,
+                        ".",
+                        ".part",
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)))
+                : Files.createTempFile(directory, ".", ".part");
         try {
             Files.write(partial, text.getBytes(StandardCharsets.UTF_8));
             Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
@@ -65,10 +77,14 @@ public final class TextFiles {
     }
 
     /** Creates a directory, and lets only its owner enter it. */
-    static void createPrivateDirectory(Path directory) throws IOException {
+    public static void createPrivateDirectory(Path directory) throws IOException {
         Files.createDirectories(directory);
-        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+        if (isPosix(directory)) {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         }
+    }
+
+    private static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }
