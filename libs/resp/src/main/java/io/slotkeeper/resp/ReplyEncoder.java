@@ -5,12 +5,7 @@ import java.util.List;
 
 /** Encodes replies in RESP2 or RESP3. */
 public final class ReplyEncoder {
-    private final RespWriter out = new RespWriter(256);
-    private final boolean resp3;
-
-    private ReplyEncoder(int protocol) {
-        this.resp3 = protocol >= 3;
-    }
+    private ReplyEncoder() {}
 
     /**
      * Returns the encoded reply.
@@ -18,47 +13,30 @@ public final class ReplyEncoder {
      * @param protocol 2 or 3
      */
     public static byte[] encode(Reply reply, int protocol) {
-        ReplyEncoder encoder = new ReplyEncoder(protocol);
-        encoder.put(reply);
-        return encoder.out.toArray();
+        return put(new RespWriter(256), reply, protocol >= 3).toArray();
     }
 
-    private void put(Reply reply) {
-        if (reply instanceof Reply.Status status) {
-            out.line('+', status.text());
-        } else if (reply instanceof Reply.ErrorValue error) {
-            out.line('-', error.text());
-        } else if (reply instanceof Reply.IntegerReply number) {
-            out.line(':', Long.toString(number.value()));
-        } else if (reply instanceof Reply.BulkString text) {
-            out.bulkString(text.bytes().getBytes(StandardCharsets.ISO_8859_1));
-        } else if (reply instanceof Reply.VerbatimText verbatim) {
-            putVerbatim(verbatim.text());
-        } else if (reply instanceof Reply.Nil) {
-            out.line(resp3 ? '_' : '$', resp3 ? "" : "-1");
-        } else if (reply instanceof Reply.NilArray) {
-            out.line(resp3 ? '_' : '*', resp3 ? "" : "-1");
-        } else if (reply instanceof Reply.ArrayReply items) {
-            put('*', items.items(), items.items().size());
-        } else if (reply instanceof Reply.MapReply fields) {
-            int size = fields.namesAndValues().size();
-            put(resp3 ? '%' : '*', fields.namesAndValues(), resp3 ? size / 2 : size);
-        } else if (reply instanceof Reply.PushReply event) {
-            put(resp3 ? '>' : '*', event.items(), event.items().size());
-        }
+    private static RespWriter put(RespWriter out, Reply reply, boolean resp3) {
+        return switch (reply) {
+            case Reply.Status(String text) -> out.line('+', text);
+            case Reply.ErrorValue(String text) -> out.line('-', text);
+            case Reply.IntegerReply(long value) -> out.line(':', Long.toString(value));
+            case Reply.BulkString(String bytes) -> out.bulkString(bytes.getBytes(StandardCharsets.ISO_8859_1));
+            case Reply.VerbatimText(String text)
+            when resp3 -> out.line('=', ("txt:" + text).length() + "\r\ntxt:" + text);
+            case Reply.VerbatimText(String text) -> put(out, Reply.text(text), false);
+            case Reply.Nil _, Reply.NilArray _ when resp3 -> out.line('_', "");
+            case Reply.Nil _ -> out.line('$', "-1");
+            case Reply.NilArray _ -> out.line('*', "-1");
+            case Reply.ArrayReply(List<Reply> items) -> put(out.arrayHeader(items.size()), items, resp3);
+            case Reply.MapReply(List<Reply> items) ->
+                put(resp3 ? out.number('%', items.size() / 2) : out.arrayHeader(items.size()), items, resp3);
+            case Reply.PushReply(List<Reply> items) -> put(out.number(resp3 ? '>' : '*', items.size()), items, resp3);
+        };
     }
 
-    private void putVerbatim(String text) {
-        if (resp3) {
-            String content = "txt:" + text;
-            out.line('=', content.length() + "\r\n" + content);
-        } else {
-            put(Reply.text(text));
-        }
-    }
-
-    private void put(char type, List<Reply> items, int size) {
-        out.number(type, size);
-        items.forEach(this::put);
+    private static RespWriter put(RespWriter out, List<Reply> items, boolean resp3) {
+        items.forEach(item -> put(out, item, resp3));
+        return out;
     }
 }

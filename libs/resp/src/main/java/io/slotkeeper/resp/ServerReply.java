@@ -6,21 +6,14 @@ import java.util.List;
 /**
  * A RESP2 reply read from a server: a simple string, error, integer, bulk string or array. Callers must not modify the
  * returned byte arrays.
+ *
+ * @param type the RESP type byte
+ * @param isNil whether the reply is nil, as for a key that does not exist
+ * @param elements the elements of an array; empty for other types
  */
-public final class ServerReply {
+@SuppressWarnings("ArrayRecordComponent") // Replies are never compared, and values are too large to copy.
+public record ServerReply(char type, byte[] bytes, boolean isNil, List<ServerReply> elements) {
     private static final char ERROR = '-';
-
-    private final char type;
-    private final byte[] bytes;
-    private final boolean nil;
-    private final List<ServerReply> elements;
-
-    private ServerReply(char type, byte[] bytes, boolean nil, List<ServerReply> elements) {
-        this.type = type;
-        this.bytes = bytes;
-        this.nil = nil;
-        this.elements = elements;
-    }
 
     /** Creates a reply that is not an array, from its RESP type byte and its content. */
     public static ServerReply scalar(char type, byte[] bytes) {
@@ -40,22 +33,8 @@ public final class ServerReply {
         return type == ERROR;
     }
 
-    /** Returns whether the reply is nil, as for a key that does not exist. */
-    public boolean isNil() {
-        return nil;
-    }
-
-    public byte[] bytes() {
-        return bytes;
-    }
-
     public String text() {
         return new String(bytes, StandardCharsets.UTF_8);
-    }
-
-    /** Returns the elements of an array; empty for other types. */
-    public List<ServerReply> elements() {
-        return elements;
     }
 
     /** Returns the value of an integer or a numeric string, or -1 for any other reply. */
@@ -94,6 +73,6 @@ public final class ServerReply {
     /** Returns the reply's first RESP line. A bulk string shows its content instead of its length. */
     @Override
     public String toString() {
-        return type + (nil ? "-1" : type == '*' ? Integer.toString(elements.size()) : text());
+        return type + (isNil ? "-1" : type == '*' ? Integer.toString(elements.size()) : text());
     }
 }

@@ -3,8 +3,6 @@ package io.slotkeeper.transfer.backup;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.core.safety.HistoryMarker;
 import io.slotkeeper.resp.ServerReply;
-import io.slotkeeper.transfer.node.NodeLink;
-import io.slotkeeper.transfer.node.RefusedByNodeException;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -127,15 +125,10 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
      * returned.
      */
     private ServerReply runOnPrimary(ShardMap.Shard shard, String... words) throws IOException {
-        return target.withRetries(() -> {
-            try (NodeLink link = target.open(shard)) {
-                link.send(Stream.of(words).map(word -> word.getBytes(RAW)).toArray(byte[][]::new));
-                ServerReply reply = link.read();
-                if (reply.isError() && !RestoreFailure.isPermanent(reply)) {
-                    throw new RefusedByNodeException(link.node(), words[0], reply);
-                }
-                return reply;
-            }
+        return target.onPrimary(shard, link -> {
+            link.send(Stream.of(words).map(word -> word.getBytes(RAW)).toArray(byte[][]::new));
+            ServerReply reply = link.read();
+            return RestoreFailure.isPermanent(reply) ? reply : link.requireSuccess(words[0], reply);
         });
     }
 

@@ -2,6 +2,7 @@ package io.slotkeeper.transfer.backup;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -82,22 +83,6 @@ public record Manifest(
         /** Describes an RDB file without a manifest. */
         static Dump ofFile(String label, String name, long bytes) {
             return new Dump(label, SlotSet.all().toString(), List.of(name), bytes, "", "", "", "", "", 0, null, null);
-        }
-
-        private Dump withAllSlots() {
-            return new Dump(
-                    shard,
-                    SlotSet.all().toString(),
-                    files,
-                    bytes,
-                    sha256,
-                    node,
-                    role,
-                    server,
-                    history,
-                    offset,
-                    keys,
-                    identity);
         }
 
         /** Returns all names of the data. Without a recorded identity, that is only the replication stream of the snapshot. */
@@ -189,23 +174,23 @@ public record Manifest(
 
     static Manifest parse(byte[] json) throws IOException {
         try {
-            return Optional.ofNullable(JSON.readValue(json, Manifest.class))
-                    .map(Manifest::withSlotsOfGroup)
+            Manifest manifest = Optional.ofNullable(JSON.readValue(json, Manifest.class))
                     .orElseThrow(() -> new IOException("it is empty"));
+            if (manifest.format != GROUP_FORMAT) {
+                return manifest;
+            }
+            // Add what the JSON of a group omits: its RDB covers all slots.
+            JsonNode tree = JSON.readTree(json);
+            tree.path("dumps")
+                    .valueStream()
+                    .filter(JsonNode::isObject)
+                    .forEach(dump ->
+                            ((ObjectNode) dump).put("slots", SlotSet.all().toString()));
+            return JSON.treeToValue(tree, Manifest.class);
         } catch (JsonProcessingException e) {
             // The parser's own message quotes the input, which holds password hashes.
             throw new IOException("it is not the expected JSON", e);
         }
-    }
-
-    /** Adds what the JSON of a group omits: its RDB covers all slots. */
-    private Manifest withSlotsOfGroup() {
-        if (format != GROUP_FORMAT || dumps == null) {
-            return this;
-        }
-        List<Dump> complete =
-                dumps.stream().filter(Objects::nonNull).map(Dump::withAllSlots).toList();
-        return new Manifest(format, group, version, begun, ended, complete, declared, indexes);
     }
 
     /** Returns the total size of all RDBs. */

@@ -4,7 +4,6 @@ import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeLink;
-import io.slotkeeper.transfer.node.RefusedByNodeException;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -40,10 +39,9 @@ record RestoreMarker(RestoreTarget target) {
         return target.withRetries(() -> {
             try (NodeLink link = target.connect(target.owner(KeySlot.of(RespWriter.bytes(KEY))), 0)) {
                 ServerReply answer = link.ask(command);
-                if (answer.isError() && !answer.errorCode().equals("NOPERM")) {
-                    throw new RefusedByNodeException(link.node(), command[0], answer);
-                }
-                return Optional.of(answer).filter(reply -> !reply.isError());
+                return answer.errorCode().equals("NOPERM")
+                        ? Optional.empty()
+                        : Optional.of(link.requireSuccess(command[0], answer));
             }
         });
     }

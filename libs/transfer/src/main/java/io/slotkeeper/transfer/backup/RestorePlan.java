@@ -90,7 +90,6 @@ final class RestorePlan {
         }
         checkFunctions();
         declarations = full ? wantedDeclarations() : SavedDeclarations.NONE;
-
         requireEnoughMemory();
         checkSavedLimit(declarations.maxmemory()).ifPresent(forceableProblems::add);
         inOrder = checkDuplicates();

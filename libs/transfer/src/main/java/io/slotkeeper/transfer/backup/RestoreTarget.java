@@ -105,7 +105,7 @@ public final class RestoreTarget {
     /** Reads {@code proto-max-bulk-len}. The Redis default is assumed if the user may not run {@code CONFIG GET}. */
     private long maxBulkBytes() throws IOException {
         String value = retryFor(FIRST_RETRY_TIMEOUT_NANOS, () -> {
-            try (NodeLink link = open(shards().get(0))) {
+            try (NodeLink link = open(shards().get(0), 0)) {
                 return link.ask("CONFIG", "GET", MAX_BULK_SETTING).configValue();
             }
         });
@@ -147,11 +147,6 @@ public final class RestoreTarget {
                 || failure instanceof SSLHandshakeException
                 || RefusedByNodeException.isAuthError(failure)
                 || (failure instanceof RefusedByNodeException refused && refused.isOutOfMemory());
-    }
-
-    /** Opens a connection to the shard's current primary. */
-    public NodeLink open(ShardMap.Shard shard) throws IOException {
-        return open(shard, 0);
     }
 
     /** Opens a connection to a database of the shard's current primary. */
@@ -355,9 +350,14 @@ public final class RestoreTarget {
 
     /** Runs a command on a shard's primary over a new connection, with retries. */
     public ServerReply ask(ShardMap.Shard shard, String... words) throws IOException {
+        return onPrimary(shard, link -> link.require(words));
+    }
+
+    /** Like {@link #ask}, for any exchange that can be repeated. */
+    <T> T onPrimary(ShardMap.Shard shard, ShardWorkers.Task<NodeLink, T> exchange) throws IOException {
         return withRetries(() -> {
-            try (NodeLink link = open(shard)) {
-                return link.require(words);
+            try (NodeLink link = open(shard, 0)) {
+                return exchange.run(link);
             }
         });
     }

@@ -1,7 +1,6 @@
 package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.resp.ServerReply;
-import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.io.IOException;
 import java.util.Collection;
@@ -37,11 +36,7 @@ public final class SearchIndexes {
     public static Optional<String> missingFrom(RestoreTarget target, Collection<String> wanted) throws IOException {
         Set<String> missing = new TreeSet<>();
         for (ShardMap.Shard shard : wanted.isEmpty() ? List.<ShardMap.Shard>of() : target.shards()) {
-            List<String> present = target.withRetries(() -> {
-                try (NodeLink link = target.open(shard)) {
-                    return of(link::ask);
-                }
-            });
+            List<String> present = target.onPrimary(shard, link -> of(link::ask));
             wanted.stream().filter(name -> !present.contains(name)).forEach(missing::add);
         }
         return missing.isEmpty()

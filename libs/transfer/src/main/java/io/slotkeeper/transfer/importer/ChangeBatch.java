@@ -153,8 +153,7 @@ final class ChangeBatch {
         if (FLUSH_COMMANDS.contains(name) || (indexes.isEmpty() && isFlush(name, command))) {
             allTouched = true;
             // Copying all keys may miss a key that is recreated meanwhile. Its commands must not be replayed on its
-            // former
-            // value.
+            // former value.
             large.clear();
         } else if (indexes.size() == 1 && !NOT_REPLAYABLE.contains(name)) {
             changed(command.words(), indexes.get(0));

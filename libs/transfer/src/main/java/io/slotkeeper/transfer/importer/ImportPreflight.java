@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
 final class ImportPreflight {
     private static final Logger LOG = LoggerFactory.getLogger(ImportPreflight.class);
     private static final int MAX_SERIES = 20;
+
     private final ImportContext context;
     private final ImportOptions options;
     private final ImportMarker marker;

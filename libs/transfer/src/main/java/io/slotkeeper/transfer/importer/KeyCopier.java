@@ -14,13 +14,17 @@ import io.slotkeeper.transfer.node.ShardNode;
 import io.slotkeeper.transfer.node.Waits;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Copies the current state of keys from one source server to the cluster, and replays its commands. If the outcome of a
@@ -159,11 +163,8 @@ final class KeyCopier implements KeyReader.Receiver, KeyedPipeline.Listener<KeyC
             List<ShardMap.Shard> shards = target.fetchShards();
             for (ShardMap.Shard shard : shards) {
                 if (shard.slots().intersects(scanned)) {
-                    target.withRetries(() -> {
-                        // Read the key again instead of deleting it, because it may have been recreated meanwhile.
-                        scanCluster(target, shard, scanned, databases, keys -> copy(source.absent(keys)));
-                        return null;
-                    });
+                    // Read the key again instead of deleting it, because it may have been recreated meanwhile.
+                    scanCluster(context, shard, scanned, keys -> copy(source.absent(keys)));
                 }
             }
             drain();
@@ -171,29 +172,28 @@ final class KeyCopier implements KeyReader.Receiver, KeyedPipeline.Listener<KeyC
         }
     }
 
-    /** Lists the keys that a shard holds in these slots, by their names in the source. */
-    static void scanCluster(
-            RestoreTarget target,
-            ShardMap.Shard shard,
-            SlotSet slots,
-            Databases databases,
-            SourceReader.PageConsumer pages)
-            throws IOException, InterruptedException {
-        for (int database : target.usedDatabases()) {
-            try (NodeLink link = target.open(shard, database)) {
-                String cursor = "0";
-                do {
-                    List<ServerReply> page =
-                            link.require("SCAN", cursor, "COUNT", "1000").elements();
-                    pages.accept(page.get(1).elements().stream()
-                            .map(ServerReply::bytes)
-                            .filter(name -> slots.contains(KeySlot.of(name)) && !ImportMarker.is(database, name))
-                            .flatMap(name -> databases.sourceKey(database, name).stream())
-                            .toList());
-                    cursor = page.get(0).text();
-                } while (!cursor.equals("0"));
+    /** Lists the keys that a shard holds in these slots, by their names in the source. A failure restarts the scan. */
+    static void scanCluster(ImportContext context, ShardMap.Shard shard, SlotSet slots, SourceReader.PageConsumer pages)
+            throws IOException {
+        RestoreTarget target = context.target();
+        target.withRetries(() -> {
+            for (int database : target.usedDatabases()) {
+                try (NodeLink link = target.open(shard, database)) {
+                    String cursor = "0";
+                    do {
+                        List<ServerReply> page =
+                                link.require("SCAN", cursor, "COUNT", "1000").elements();
+                        pages.accept(page.get(1).elements().stream()
+                                .map(ServerReply::bytes)
+                                .filter(name -> slots.contains(KeySlot.of(name)) && !ImportMarker.is(database, name))
+                                .flatMap(name -> context.databases().sourceKey(database, name).stream())
+                                .toList());
+                        cursor = page.get(0).text();
+                    } while (!cursor.equals("0"));
+                }
             }
-        }
+            return null;
+        });
     }
 
     /** The kind of a command, which determines how its reply is checked. */
@@ -342,5 +342,53 @@ final class KeyCopier implements KeyReader.Receiver, KeyedPipeline.Listener<KeyC
     public void close() {
         source.close();
         pipeline.close();
+    }
+
+    /**
+     * Gives up on a primary whose writes keep timing out, as under {@code CLIENT PAUSE WRITE}. Such a primary passes the
+     * import's other checks, and each batch of keys would cost another timeout. Used by one thread.
+     */
+    static final class StalledNodes {
+        /** Less than a reply timeout, so the second timeout in a row ends the import. */
+        private static final long RETRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(50);
+        /** An older timeout says nothing about a node, which may have been replaced and promoted again since. */
+        private static final long EXPIRY_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+        private final LongSupplier clock;
+        private final Map<ShardNode, Stall> stalls = new HashMap<>();
+
+        /** The times of the first and the last timeout since the node's last reply. */
+        private record Stall(long firstNanos, long lastNanos) {}
+
+        /** @param clock returns a monotonic time in nanoseconds */
+        StalledNodes(LongSupplier clock) {
+            this.clock = clock;
+        }
+
+        void onReply(ShardNode node) {
+            stalls.remove(node);
+        }
+
+        void onLost(ShardNode node, IOException cause) {
+            if (cause instanceof SocketTimeoutException) {
+                long now = clock.getAsLong();
+                stalls.merge(
+                        node,
+                        new Stall(now, now),
+                        (earlier, next) -> isRecent(earlier) ? new Stall(earlier.firstNanos(), now) : next);
+            }
+        }
+
+        /** Throws if another write to the node is pointless. */
+        void requireProgress(ShardNode node) throws RestoreFailure {
+            Stall stall = stalls.get(node);
+            if (stall != null && isRecent(stall) && stall.lastNanos() - stall.firstNanos() > RETRY_TIMEOUT_NANOS) {
+                throw new RestoreFailure("the writes to " + node + " keep timing out");
+            }
+        }
+
+        private boolean isRecent(Stall stall) {
+            return clock.getAsLong() - stall.lastNanos() < EXPIRY_NANOS;
+        }
     }
 }

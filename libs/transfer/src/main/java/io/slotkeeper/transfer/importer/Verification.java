@@ -91,10 +91,7 @@ final class Verification implements Closeable {
             }
         }
         for (ShardMap.Shard shard : context.target().fetchShards()) {
-            context.target().withRetries(() -> {
-                KeyCopier.scanCluster(context.target(), shard, shard.slots(), context.databases(), this::findSurplus);
-                return null;
-            });
+            KeyCopier.scanCluster(context, shard, shard.slots(), this::findSurplus);
         }
         recheck();
         requireNoDifference();

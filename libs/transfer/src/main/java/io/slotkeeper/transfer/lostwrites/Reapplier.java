@@ -1,5 +1,6 @@
 package io.slotkeeper.transfer.lostwrites;
 
+import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.resp.DatabaseKey;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.resp.SavedEntry;
@@ -9,7 +10,9 @@ import io.slotkeeper.transfer.lostwrites.ApplyPlan.Action;
 import io.slotkeeper.transfer.lostwrites.ApplyPlan.State;
 import io.slotkeeper.transfer.lostwrites.ApplyPlan.Step;
 import io.slotkeeper.transfer.node.NodeAccess;
+import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardMap;
+import io.slotkeeper.transfer.node.ShardNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,15 +27,23 @@ import java.util.stream.Stream;
 /** Compares a record with the primaries, and carries out an {@link ApplyPlan}. Used by one thread. */
 public final class Reapplier implements Closeable {
     private static final long EXPIRY_TOLERANCE_MILLIS = 1000;
+    private static final int BATCH_COMMANDS = 4000;
+    private static final long BATCH_BYTES = 4 << 20;
 
     private final LostWritesRecord record;
     private final ApplyPlan.Request request;
-    private final Primaries primaries;
+    private final NodeAccess access;
+    private final ShardMap.Shard[] owners;
+    private final Map<ShardNode, NodeLink> links = new HashMap<>();
+    private final List<Exchange> batch = new ArrayList<>();
+    private int batchCommands;
+    private long batchBytes;
 
     public Reapplier(LostWritesRecord record, ApplyPlan.Request request, ShardMap map, NodeAccess access) {
         this.record = record;
         this.request = request;
-        this.primaries = new Primaries(map, access);
+        this.owners = map.owners();
+        this.access = access;
     }
 
     /**
@@ -54,12 +65,12 @@ public final class Reapplier implements Closeable {
                 }
             }
         }
-        primaries.finish();
+        finish();
         ApplyPlan plan = ApplyPlan.of(record, request, live, copies);
         for (Step step : plan.steps(Action.OVERWRITE, Action.COPY)) {
             requireReadable(step);
         }
-        primaries.finish();
+        finish();
         return plan;
     }
 
@@ -94,10 +105,10 @@ public final class Reapplier implements Closeable {
         }
         DatabaseKey unused = unusedNameBeside(targetOf(step));
         byte[][] trial = LostWritesRecord.restoreCommand(unused, 1, saved.dump(), false);
-        primaries.send(unused, List.of(select(unused), trial), saved.dump().length(), replies -> {
+        send(unused, List.of(select(unused), trial), saved.dump().length(), replies -> {
             Optional<ServerReply> error = firstError(replies);
             if (error.isPresent()) {
-                throw new IOException("Nothing was changed, because " + primaries.ownerOf(unused)
+                throw new IOException("Nothing was changed, because " + ownerOf(unused)
                         + " refuses the saved value of " + QuotedText.of(step.key()) + ": "
                         + QuotedText.of(error.get().text()) + ".");
             }
@@ -108,7 +119,7 @@ public final class Reapplier implements Closeable {
     private DatabaseKey unusedNameBeside(DatabaseKey key) {
         for (int number = 0; ; number++) {
             DatabaseKey name = new DatabaseKey(key.database(), key.name() + ":slotkeeper-trial-" + number);
-            if (primaries.ownerOf(name).equals(primaries.ownerOf(key))) {
+            if (ownerOf(name).equals(ownerOf(key))) {
                 return name;
             }
         }
@@ -125,7 +136,7 @@ public final class Reapplier implements Closeable {
                 done.add(unit);
             }
         }
-        primaries.finish();
+        finish();
         return new ApplyPlan(done);
     }
 
@@ -141,12 +152,12 @@ public final class Reapplier implements Closeable {
             size += saved.dump().length();
         }
         commands.add(new byte[][] {RespWriter.bytes("EXEC")});
-        primaries.send(
+        send(
                 targetOf(unit.get(0)),
                 commands,
                 size,
                 replies -> done.add(firstError(replies)
-                        .or(() -> firstError(replies.get(replies.size() - 1).elements()))
+                        .or(() -> firstError(replies.getLast().elements()))
                         .map(error -> unit.stream()
                                 .map(step -> new Step(
                                         step.key(), Action.REFUSE, "the server replied " + QuotedText.of(error.text())))
@@ -168,7 +179,7 @@ public final class Reapplier implements Closeable {
                     0,
                     replies -> types.put(step.key(), replies.get(0).text()));
         }
-        primaries.finish();
+        finish();
         types.values().removeIf("none"::equals);
         Map<DatabaseKey, String> previews = new HashMap<>();
         for (Map.Entry<DatabaseKey, String> typed : types.entrySet()) {
@@ -176,13 +187,13 @@ public final class Reapplier implements Closeable {
             byte[][] preview =
                     ValuePreview.command(typed.getValue(), key.bytes()).toArray(byte[][]::new);
             SavedEntry.Value saved = record.values().get(key);
-            primaries.send(
+            send(
                     key,
                     List.of(select(key), preview),
                     saved == null ? 0 : saved.dump().length(),
                     replies -> previews.put(key, typed.getValue() + " " + ValuePreview.of(parts(replies.get(1)))));
         }
-        primaries.finish();
+        finish();
         return previews;
     }
 
@@ -193,15 +204,14 @@ public final class Reapplier implements Closeable {
     }
 
     /** Runs commands in the key's database, and fails if the server rejects one. */
-    private void read(DatabaseKey key, List<byte[][]> commands, long size, Primaries.Replies receiver)
-            throws IOException {
+    private void read(DatabaseKey key, List<byte[][]> commands, long size, Replies receiver) throws IOException {
         List<byte[][]> all = new ArrayList<>(commands);
         all.add(0, select(key));
-        primaries.send(key, all, size, replies -> {
+        send(key, all, size, replies -> {
             Optional<ServerReply> error = firstError(replies);
             if (error.isPresent()) {
-                throw new IOException(primaries.ownerOf(key) + " replied "
-                        + QuotedText.of(error.get().text()) + ".");
+                throw new IOException(
+                        ownerOf(key) + " replied " + QuotedText.of(error.get().text()) + ".");
             }
             receiver.accept(replies.subList(1, replies.size()));
         });
@@ -219,8 +229,57 @@ public final class Reapplier implements Closeable {
         return new byte[][] {RespWriter.bytes(name), key.bytes()};
     }
 
+    /** Receives one reply for each command. */
+    private interface Replies {
+        void accept(List<ServerReply> replies) throws IOException;
+    }
+
+    private record Exchange(NodeLink link, int commands, Replies receiver) {}
+
+    private ShardNode ownerOf(DatabaseKey key) {
+        return owners[KeySlot.of(key.bytes())].primary();
+    }
+
+    /**
+     * Pipelines commands to the key's owner, so that many keys share a round trip. The receiver runs at the latest in {@link #finish}, and must not send.
+     *
+     * @param size the expected size of the values in the commands or their replies
+     */
+    private void send(DatabaseKey key, List<byte[][]> requests, long size, Replies receiver) throws IOException {
+        ShardNode owner = ownerOf(key);
+        if (!links.containsKey(owner)) {
+            links.put(owner, NodeLink.open(owner, access));
+        }
+        for (byte[][] request : requests) {
+            links.get(owner).send(request);
+        }
+        batch.add(new Exchange(links.get(owner), requests.size(), receiver));
+        batchCommands += requests.size();
+        batchBytes += size;
+        if (batchCommands >= BATCH_COMMANDS || batchBytes >= BATCH_BYTES) {
+            finish();
+        }
+    }
+
+    /** Waits for all replies. */
+    private void finish() throws IOException {
+        for (NodeLink link : links.values()) {
+            link.flush();
+        }
+        for (Exchange exchange : batch) {
+            List<ServerReply> replies = new ArrayList<>();
+            while (replies.size() < exchange.commands) {
+                replies.add(exchange.link.read());
+            }
+            exchange.receiver.accept(replies);
+        }
+        batch.clear();
+        batchCommands = 0;
+        batchBytes = 0;
+    }
+
     @Override
     public void close() {
-        primaries.close();
+        links.values().forEach(NodeLink::close);
     }
 }

@@ -16,21 +16,13 @@ import java.util.stream.Stream;
 /**
  * The data that a backup, a restore or an import works on: a whole cluster, or one group of servers without cluster
  * mode. The group is chosen once, so a command never switches to another one. Thread-safe.
+ *
+ * @param group the name of the group; empty for a cluster
+ * @param otherGroups the other groups of the same coordinators. They share the managed users, settings and functions.
+ * @param isManaged false for a group that Slotkeeper only observed when it was chosen
  */
-public final class DataScope {
+public record DataScope(CoordinatorClient client, Optional<String> group, List<String> otherGroups, boolean isManaged) {
     private static final String STANDALONE = "standalone";
-
-    private final CoordinatorClient client;
-    private final Optional<String> group;
-    private final List<String> otherGroups;
-    private final boolean managed;
-
-    private DataScope(CoordinatorClient client, Optional<String> group, List<String> otherGroups, boolean managed) {
-        this.client = client;
-        this.group = group;
-        this.otherGroups = otherGroups;
-        this.managed = managed;
-    }
 
     /**
      * Asks the coordinators what they manage, and chooses the cluster, the requested group, or the only group.
@@ -148,29 +140,9 @@ public final class DataScope {
         }));
     }
 
-    /** Returns the client for the coordinators. */
-    public CoordinatorClient client() {
-        return client;
-    }
-
-    /** Returns the name of the group; empty for a cluster. */
-    public Optional<String> group() {
-        return group;
-    }
-
     /** Returns whether this is a group, which has several databases and no slots. */
     public boolean isGroup() {
         return group.isPresent();
-    }
-
-    /** Returns the other groups of the same coordinators. They share the managed users, settings and functions. */
-    public List<String> otherGroups() {
-        return otherGroups;
-    }
-
-    /** Returns false for a group that Slotkeeper only observed when it was chosen. */
-    public boolean isManaged() {
-        return managed;
     }
 
     /**
@@ -178,7 +150,7 @@ public final class DataScope {
      * acknowledged keys without the writer noticing.
      */
     public void requireManaged() throws IOException {
-        if (!managed) {
+        if (!isManaged) {
             throw new IOException(
                     "Slotkeeper only observes " + this + ", and does not write to it. Run `slotkeeper adopt"
                             + " --group " + group.orElseThrow() + "` first");

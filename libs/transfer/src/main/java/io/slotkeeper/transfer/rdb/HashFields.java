@@ -34,18 +34,18 @@ final class HashFields {
         };
     }
 
-    static void scan(RdbInput in, ValueShape shape, Visitor visitor) throws IOException {
-        switch (shape) {
-            case VALKEY_TTL_TABLE -> valkeyTable(in, visitor);
-            case TTL_TABLE -> redisTable(in, in.littleEndian(Long.BYTES) - 1, visitor);
-            case TTL_TABLE_PRE_GA -> redisTable(in, 0, visitor);
-            case TTL_LISTPACK -> {
+    static void scan(RdbInput in, ValueType type, Visitor visitor) throws IOException {
+        switch (type) {
+            case HASH_WITH_TIMES -> valkeyTable(in, visitor);
+            case HASH_METADATA -> redisTable(in, in.littleEndian(Long.BYTES) - 1, visitor);
+            case HASH_METADATA_PRE_GA -> redisTable(in, 0, visitor);
+            case HASH_LISTPACK_EX -> {
                 // This earliest expiry time is only a hint: it may remain after HPERSIST.
                 in.skip(Long.BYTES);
                 listpack(in, visitor);
             }
-            case TTL_LISTPACK_PRE_GA -> listpack(in, visitor);
-            default -> throw new IllegalArgumentException(shape + " has no field TTLs");
+            case HASH_LISTPACK_EX_PRE_GA -> listpack(in, visitor);
+            default -> throw new IllegalArgumentException(type + " has no field TTLs");
         }
     }
 

@@ -48,22 +48,22 @@ final class HashTemplates {
         }
     }
 
-    Hash read(RdbInput in, ValueShape shape) throws IOException {
-        Hash hash = switch (shape) {
-            case TEMPLATE_LISTPACK -> {
+    Hash read(RdbInput in, ValueType type) throws IOException {
+        Hash hash = switch (type) {
+            case HASH_TEMPLATE_LISTPACK -> {
                 List<byte[]> names = inlineNames(in);
                 Listpack elements = new Listpack(in.text());
                 // This ID is only valid on the server that wrote it.
                 elements.nextInteger();
                 yield new Hash(names, remaining(elements));
             }
-            case TEMPLATE_LISTPACK_REF -> {
+            case HASH_TEMPLATE_LISTPACK_REF -> {
                 Listpack elements = new Listpack(in.text());
                 yield new Hash(names(in, elements.nextInteger()), remaining(elements));
             }
-            case TEMPLATE_ARRAY -> withValues(inlineNames(in), in);
-            case TEMPLATE_ARRAY_REF -> withValues(names(in, in.length()), in);
-            default -> throw new IllegalArgumentException(shape + " has no template");
+            case HASH_TEMPLATE_ARRAY -> withValues(inlineNames(in), in);
+            case HASH_TEMPLATE_ARRAY_REF -> withValues(names(in, in.length()), in);
+            default -> throw new IllegalArgumentException(type + " has no template");
         };
         if (hash.names().isEmpty() || hash.names().size() != hash.values().size()) {
             throw in.damaged("a hash with " + hash.names().size() + " fields and "

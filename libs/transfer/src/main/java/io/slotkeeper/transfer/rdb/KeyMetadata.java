@@ -21,7 +21,7 @@ final class KeyMetadata {
             if ((in.littleEndian(Integer.BYTES) & ALLOW_IGNORE) == 0) {
                 found.add(ValueFeature.MANDATORY_KEY_METADATA);
             }
-            ValueShape.module(in);
+            ValueType.module(in);
         }
     }
 }

@@ -59,7 +59,7 @@ final class ListpackRepadder {
             }
             case LIST_QUICKLIST_2 -> {
                 for (long nodes = in.length(); nodes > 0; nodes--) {
-                    if (in.length() == ValueShape.PLAIN_NODE) {
+                    if (in.length() == ValueType.PLAIN_NODE) {
                         in.skipText();
                     } else {
                         check(in, changes);

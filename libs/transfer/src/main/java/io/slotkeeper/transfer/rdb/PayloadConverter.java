@@ -31,7 +31,7 @@ final class PayloadConverter {
             if (source.isStream()) {
                 converter.stream(source, target);
             } else if (source.hasTemplate()) {
-                new HashTemplates().read(converter.in, source.shape()).writeTo(out);
+                new HashTemplates().read(converter.in, source).writeTo(out);
             } else {
                 converter.collection(source, target, earliestExpiry);
             }
@@ -41,12 +41,12 @@ final class PayloadConverter {
     private void stream(ValueType source, ValueType target) throws IOException {
         copied = in.position();
         StreamLayout.SectionListener omitNewer = (since, from, to) -> {
-            if (since > target.shape().streamEncoding()) {
+            if (since > target.streamEncoding()) {
                 out.copy(copied, from);
                 copied = to;
             }
         };
-        new StreamLayout(in, source.shape().streamEncoding(), EnumSet.noneOf(ValueFeature.class), omitNewer).scan();
+        new StreamLayout(in, source.streamEncoding(), EnumSet.noneOf(ValueFeature.class), omitNewer).scan();
         out.copy(copied, in.position());
     }
 
@@ -88,7 +88,7 @@ final class PayloadConverter {
 
     private void list() throws IOException {
         for (long nodes = in.length(); nodes > 0; nodes--) {
-            if (in.length() == ValueShape.PLAIN_NODE) {
+            if (in.length() == ValueType.PLAIN_NODE) {
                 long from = in.position();
                 in.skipText();
                 out.copy(from, in.position());
@@ -100,7 +100,7 @@ final class PayloadConverter {
     }
 
     private void hashWithTtls(ValueType source, ValueType target, long earliestExpiry) throws IOException {
-        HashFields.scan(in, source.shape(), (nameAndValue, expiresAt) -> {
+        HashFields.scan(in, source, (nameAndValue, expiresAt) -> {
             if (target == ValueType.HASH_METADATA) {
                 out.length(expiresAt == HashFields.NO_TTL ? 0 : inRedisRange(expiresAt) - earliestExpiry + 1);
             }
@@ -114,7 +114,7 @@ final class PayloadConverter {
 
     private static long earliestExpiry(byte[] payload, DumpPayload.Header header) throws IOException {
         long[] earliest = {HashFields.LATEST_IN_REDIS};
-        HashFields.scan(header.value(payload), header.type().shape(), (nameAndValue, expiresAt) -> {
+        HashFields.scan(header.value(payload), header.type(), (nameAndValue, expiresAt) -> {
             if (expiresAt != HashFields.NO_TTL) {
                 earliest[0] = Math.min(earliest[0], inRedisRange(expiresAt));
             }

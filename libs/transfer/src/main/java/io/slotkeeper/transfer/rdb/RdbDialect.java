@@ -172,7 +172,7 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
         }
         Set<ValueFeature> features = EnumSet.noneOf(ValueFeature.class);
         RdbInput value = header.value(payload);
-        header.type().shape().scan(value, features);
+        header.type().scan(value, features);
         Optional<ValueType> target = substitute(header.type(), features);
         // Bytes after the value would be state that this program does not know and would drop.
         boolean understood = value.position() == payload.length - DumpPayload.TRAILER;

@@ -197,7 +197,7 @@ public final class RdbReader {
             case SLOT_IMPORT -> skipSlotImport();
             case MODULE_AUX -> {
                 in.number();
-                ValueShape.module(in);
+                ValueType.module(in);
             }
             default -> throw unsupported("opcode " + opcode);
         }
@@ -233,7 +233,7 @@ public final class RdbReader {
             return new RdbKey(database, name, expires, in.position() - begin, ValueType.HASH, features, plain);
         }
         recordFrom(tag);
-        type.shape().scan(in, features);
+        type.scan(in, features);
         in.stopRecording();
         byte[] payload = NO_PAYLOAD;
         if (payloads) {
@@ -245,7 +245,7 @@ public final class RdbReader {
 
     /** Returns the payload of a hash without its template, because {@code RESTORE} cannot refer to one. */
     private byte[] plainHash(ValueType type, boolean hasMetadata) throws IOException {
-        HashTemplates.Hash hash = templates.read(in, type.shape());
+        HashTemplates.Hash hash = templates.read(in, type);
         if (!payloads) {
             return NO_PAYLOAD;
         }

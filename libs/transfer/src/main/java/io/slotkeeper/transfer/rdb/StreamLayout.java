@@ -14,7 +14,7 @@ import java.util.Set;
  * 5  Redis 8.8  entries of each group that were released with XNACK
  * </pre>
  */
-final class StreamLayout {
+record StreamLayout(RdbInput in, int encoding, Set<ValueFeature> found, SectionListener listener) {
     private static final int ID_BYTES = 16;
 
     /** Receives, in order, the position of each section that an encoding after the first has added. */
@@ -24,18 +24,6 @@ final class StreamLayout {
 
     private interface Section {
         void skip() throws IOException;
-    }
-
-    private final RdbInput in;
-    private final int encoding;
-    private final Set<ValueFeature> found;
-    private final SectionListener listener;
-
-    StreamLayout(RdbInput in, int encoding, Set<ValueFeature> found, SectionListener listener) {
-        this.in = in;
-        this.encoding = encoding;
-        this.found = found;
-        this.listener = listener;
     }
 
     void scan() throws IOException {

@@ -38,16 +38,18 @@ final class S3Upload extends Folder.Upload {
     private static final String WRITER = "slotkeeper-writer";
 
     private final S3Bucket bucket;
-
+    private final String key;
     private final int partMib;
     private final Deque<Queued> queue = new ArrayDeque<>();
     private final ExecutorService sender = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("upload").daemon().factory());
     private Optional<S3Part> current = Optional.empty();
     private boolean multipart;
-    private final String key;
+
+    /** Identifies this writer, so that it can recognize its object after a lost response. */
     private final Map<String, String> metadata =
             Map.of(WRITER, UUID.randomUUID().toString());
+
     private final List<CompletedPart> parts = new ArrayList<>();
     private volatile Optional<String> uploadId = Optional.empty();
     private final AtomicInteger storeAttempts = new AtomicInteger();

@@ -2,6 +2,7 @@ package io.slotkeeper.transfer.importer;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.transfer.importer.KeyCopier.StalledNodes;
 import io.slotkeeper.transfer.node.ShardNode;
 import java.io.IOException;
 import java.net.SocketTimeoutException;

@@ -2,6 +2,7 @@ package io.slotkeeper.transfer.node;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.transfer.node.NodeLink.TimedOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
