@@ -1,6 +1,6 @@
 package io.slotkeeper.dist;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -43,7 +43,9 @@ record CommandHelp(String name, String text, List<Flag> flags, List<String> para
         List<Flag> flags = command.options().stream()
                 .filter(Predicate.not(OptionSpec::hidden))
                 .map(option -> new Flag(
-                        names(option),
+                        Stream.of(option.names())
+                                .sorted(Comparator.comparingInt(String::length))
+                                .toList(),
                         option.arity().max() == 0 ? "" : option.paramLabel(),
                         text(option.description(), option.defaultValue())))
                 .toList();
@@ -54,12 +56,6 @@ record CommandHelp(String name, String text, List<Flag> flags, List<String> para
                 command.positionalParameters().stream()
                         .map(parameter -> parameter.paramLabel())
                         .toList());
-    }
-
-    private static List<String> names(OptionSpec option) {
-        List<String> names = new ArrayList<>(List.of(option.names()));
-        names.sort((one, other) -> Integer.compare(one.length(), other.length()));
-        return names;
     }
 
     private static String text(String[] description, String defaultValue) {

@@ -28,13 +28,7 @@ final class Completion {
                   mapfile -t COMPREPLY < <(compgen -W "$words" -- "$word")
                 }
                 complete -o bashdefault -F _slotkeeper slotkeeper
-                """.formatted(
-                fileFlags(all, "|"),
-                firstWords(all),
-                twoWordCommandsFirst(all)
-                        .map(command -> "      \"" + command.name() + "\"" + wildcardSuffix(command) + ") words=\""
-                                + command.completions(all).collect(Collectors.joining(" ")) + "\" ;;\n")
-                        .collect(Collectors.joining()));
+                """.formatted(fileFlags(all), firstWords(all), cases(all, "      %s) words=\"%s\" ;;\n"));
     }
 
     static String zsh(List<CommandHelp> all) {
@@ -52,40 +46,27 @@ final class Completion {
                 %s  esac
                 fi
                 compadd -- $words_here
-                """.formatted(
-                fileFlags(all, "|"),
-                firstWords(all),
-                twoWordCommandsFirst(all)
-                        .map(command -> "    \"" + command.name() + "\"" + wildcardSuffix(command) + ") words_here=("
-                                + command.completions(all).collect(Collectors.joining(" ")) + ") ;;\n")
-                        .collect(Collectors.joining()));
+                """.formatted(fileFlags(all), firstWords(all), cases(all, "    %s) words_here=(%s) ;;\n"));
     }
 
     static String fish(List<CommandHelp> all) {
         StringBuilder script = new StringBuilder("# Generated from the commands.\ncomplete -c slotkeeper -f\n");
+        String line = "complete -c slotkeeper -n '%s' %s -d %s\n";
         for (CommandHelp command : all) {
-            String[] words = command.name().split(" ", 2);
-            String commandCondition =
-                    words.length == 1 ? "__fish_use_subcommand" : "__fish_seen_subcommand_from " + words[0];
-            script.append("complete -c slotkeeper -n '")
-                    .append(commandCondition)
-                    .append("' -a ")
-                    .append(words[words.length - 1])
-                    .append(" -d ")
-                    .append(quoted(command.summary()))
-                    .append('\n');
-            String flagCondition = words.length == 1
-                    ? "__fish_seen_subcommand_from " + words[0]
-                    : "__fish_seen_subcommand_from " + words[0] + "; and __fish_seen_subcommand_from " + words[1];
+            List<String> words = List.of(command.name().split(" ", 2));
+            List<String> seen = words.stream()
+                    .map(word -> "__fish_seen_subcommand_from " + word)
+                    .toList();
+            script.append(line.formatted(
+                    words.size() == 1 ? "__fish_use_subcommand" : seen.getFirst(),
+                    "-a " + words.getLast(),
+                    quoted(command.summary())));
             for (CommandHelp.Flag flag : command.flags()) {
-                script.append("complete -c slotkeeper -n '")
-                        .append(flagCondition)
-                        .append("' -l ")
-                        .append(flag.longest().substring(2))
-                        .append(flag.isFile() ? " -r -F" : flag.value().isEmpty() ? "" : " -x")
-                        .append(" -d ")
-                        .append(quoted(CommandHelp.firstSentence(flag.text())))
-                        .append('\n');
+                String value = flag.isFile() ? " -r -F" : flag.value().isEmpty() ? "" : " -x";
+                script.append(line.formatted(
+                        String.join("; and ", seen),
+                        "-l " + flag.longest().substring(2) + value,
+                        quoted(CommandHelp.firstSentence(flag.text()))));
             }
         }
         return script.toString();
@@ -102,24 +83,23 @@ final class Completion {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Returns the pattern suffix that lets a one-word command match any second word. */
-    private static String wildcardSuffix(CommandHelp command) {
-        return command.name().contains(" ") ? "" : "\" \"*";
-    }
-
-    private static java.util.stream.Stream<CommandHelp> twoWordCommandsFirst(List<CommandHelp> all) {
+    /** Formats the pattern and the completions of each command. A one-word command matches any second word, so those come last. */
+    private static String cases(List<CommandHelp> all, String format) {
         return all.stream()
-                .sorted(Comparator.comparing(
-                        (CommandHelp command) -> !command.name().contains(" ")));
+                .sorted(Comparator.comparing(command -> !command.name().contains(" ")))
+                .map(command -> format.formatted(
+                        "\"" + command.name() + (command.name().contains(" ") ? "\"" : "\"\" \"*"),
+                        command.completions(all).collect(Collectors.joining(" "))))
+                .collect(Collectors.joining());
     }
 
-    private static String fileFlags(List<CommandHelp> all, String separator) {
+    private static String fileFlags(List<CommandHelp> all) {
         return all.stream()
                 .flatMap(command -> command.flags().stream())
                 .filter(CommandHelp.Flag::isFile)
                 .map(CommandHelp.Flag::longest)
                 .distinct()
                 .sorted()
-                .collect(Collectors.joining(separator));
+                .collect(Collectors.joining("|"));
     }
 }

@@ -20,36 +20,33 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
  * thread-safe.
  */
 final class FileTree {
-    static final int EXECUTABLE_MODE = 0755;
-    static final int REGULAR_MODE = 0644;
+    private static final int EXECUTABLE_MODE = 0755;
+    private static final int REGULAR_MODE = 0644;
     /** The modification time of all files, fixed so that the build is reproducible. */
     static final long MODIFIED_MILLIS = Instant.parse("2026-11-22T00:00:00Z").toEpochMilli();
 
     private final SortedMap<String, Entry> entries = new TreeMap<>();
 
-    private static final class Entry {
-        private final int mode;
-        private final byte[] content;
-        private final String link;
+    /** @param link the target of a symbolic link; empty for a file or directory */
+    @SuppressWarnings("ArrayRecordComponent") // Entries are never compared.
+    private record Entry(int mode, byte[] content, String link) {}
 
-        Entry(int mode, byte[] content, String link) {
-            this.mode = mode;
-            this.content = content;
-            this.link = link;
-        }
-    }
-
-    FileTree add(String path, int mode, byte[] content) {
-        entries.put(path, new Entry(mode, content, ""));
+    FileTree add(String path, byte[] content) {
+        entries.put(path, new Entry(REGULAR_MODE, content, ""));
         return this;
     }
 
     FileTree add(String path, String text) {
-        return add(path, REGULAR_MODE, text.getBytes(StandardCharsets.UTF_8));
+        return add(path, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    FileTree copy(Path from, String path, int mode) throws IOException {
-        return add(path, mode, Files.readAllBytes(from));
+    FileTree copy(Path from, String path) throws IOException {
+        return add(path, Files.readAllBytes(from));
+    }
+
+    FileTree copyProgram(Path from, String path) throws IOException {
+        entries.put(path, new Entry(EXECUTABLE_MODE, Files.readAllBytes(from), ""));
+        return this;
     }
 
     /** Adds a symbolic link. */

@@ -58,18 +58,16 @@ public record LibDirectory(Path module, String version, List<Library> libraries,
                         libraries.stream().map(Library::file),
                         operatorLibraries.stream().map(library -> OPERATOR + library.file()))
                 .collect(Collectors.joining(" "));
-        FileTree files = new FileTree()
-                .add("version", version + "\n")
-                .add("slotkeeper.jar", FileTree.REGULAR_MODE, manifestJar(classPath));
+        FileTree files = new FileTree().add("version", version + "\n").add("slotkeeper.jar", manifestJar(classPath));
         for (ServerClassPath server : ServerClassPath.values()) {
-            files.add(server.jar(), FileTree.REGULAR_MODE, manifestJar(server.filter(classPath)));
+            files.add(server.jar(), manifestJar(server.filter(classPath)));
         }
         for (Library library : libraries) {
-            files.add(library.file(), FileTree.REGULAR_MODE, library.content());
+            files.add(library.file(), library.content());
         }
         try (Stream<Path> options = Files.list(module.resolve("src/main/jvm"))) {
             for (Path file : options.toList()) {
-                files.copy(file, "jvm/" + file.getFileName(), FileTree.REGULAR_MODE);
+                files.copy(file, "jvm/" + file.getFileName());
             }
         }
         return files;
@@ -78,7 +76,7 @@ public record LibDirectory(Path module, String version, List<Library> libraries,
     FileTree operatorFiles() throws IOException {
         FileTree files = new FileTree();
         for (Library library : operatorLibraries) {
-            files.add(OPERATOR + library.file(), FileTree.REGULAR_MODE, library.content());
+            files.add(OPERATOR + library.file(), library.content());
         }
         return files;
     }

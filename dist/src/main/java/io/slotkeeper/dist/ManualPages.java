@@ -2,6 +2,9 @@ package io.slotkeeper.dist;
 
 import io.slotkeeper.commandline.ExitCode;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Generates section 1 manual pages from the commands' help texts. */
 final class ManualPages {
@@ -9,34 +12,26 @@ final class ManualPages {
 
     /** Returns the page for {@code slotkeeper} itself, with one line per command. */
     static String overview(List<CommandHelp> all, String version) {
-        StringBuilder page = head("slotkeeper", "Control plane for sharded Redis", version);
-        page.append(".SH SYNOPSIS\n.B slotkeeper\n.I COMMAND\n[flags]\n.SH COMMANDS\n");
-        all.forEach(command -> page.append(".TP\n.B ")
-                .append(escape(command.name()))
-                .append('\n')
-                .append(escape(command.summary()))
-                .append(".\n"));
-        return end(page, "slotkeeper-coordinator(1), slotkeeper-agent(1), redis-server(1)");
+        String body = ".SH SYNOPSIS\n.B slotkeeper\n.I COMMAND\n[flags]\n.SH COMMANDS\n"
+                + all.stream()
+                        .map(command -> item(command.name(), command.summary() + "."))
+                        .collect(Collectors.joining());
+        return page(
+                "slotkeeper",
+                "Control plane for sharded Redis",
+                version,
+                body,
+                "slotkeeper-coordinator(1), slotkeeper-agent(1), redis-server(1)");
     }
 
     static String of(CommandHelp command, String version) {
-        StringBuilder page = head(file(command), command.summary(), version);
-        page.append(".SH SYNOPSIS\n.B slotkeeper ")
-                .append(escape(command.name()))
-                .append("\n[flags]\n");
-        command.parameters()
-                .forEach(parameter ->
-                        page.append(".I ").append(escape(parameter)).append('\n'));
-        page.append(".SH DESCRIPTION\n").append(escape(command.text())).append("\n.SH OPTIONS\n");
+        StringBuilder body = new StringBuilder(".SH SYNOPSIS\n.B slotkeeper " + escape(command.name()) + "\n[flags]\n");
+        command.parameters().forEach(parameter -> body.append(".I " + escape(parameter) + "\n"));
+        body.append(".SH DESCRIPTION\n" + escape(command.text()) + "\n.SH OPTIONS\n");
         for (CommandHelp.Flag flag : command.flags()) {
-            page.append(".TP\n.B ")
-                    .append(escape(String.join(", ", flag.names())))
-                    .append(flag.value().isEmpty() ? "" : " " + escape(flag.value()))
-                    .append('\n')
-                    .append(escape(flag.text()))
-                    .append('\n');
+            body.append(item((String.join(", ", flag.names()) + " " + flag.value()).strip(), flag.text()));
         }
-        return end(page, "slotkeeper(1)");
+        return page(file(command), command.summary(), version, body.toString(), "slotkeeper(1)");
     }
 
     /** Returns the name of a command's page, without the section. */
@@ -44,31 +39,17 @@ final class ManualPages {
         return "slotkeeper-" + command.name().replace(' ', '-');
     }
 
-    private static StringBuilder head(String name, String text, String version) {
-        return new StringBuilder(".TH ")
-                .append(name.toUpperCase(java.util.Locale.ROOT))
-                .append(" 1 \"\" \"Slotkeeper ")
-                .append(version)
-                .append("\"\n.SH NAME\n")
-                .append(escape(name))
-                .append(" \\- ")
-                .append(escape(text))
-                .append('\n');
+    private static String page(String name, String summary, String version, String body, String seeAlso) {
+        return ".TH " + name.toUpperCase(Locale.ROOT) + " 1 \"\" \"Slotkeeper " + version + "\"\n.SH NAME\n"
+                + escape(name) + " \\- " + escape(summary) + "\n" + body + ".SH EXIT STATUS\n"
+                + Stream.of(ExitCode.values())
+                        .map(code -> item(Integer.toString(code.code()), code.text()))
+                        .collect(Collectors.joining())
+                + ".SH SEE ALSO\n" + escape(seeAlso) + "\n";
     }
 
-    private static String end(StringBuilder page, String seeAlso) {
-        page.append(".SH EXIT STATUS\n");
-        for (ExitCode code : ExitCode.values()) {
-            page.append(".TP\n.B ")
-                    .append(code.code())
-                    .append('\n')
-                    .append(escape(code.text()))
-                    .append('\n');
-        }
-        return page.append(".SH SEE ALSO\n")
-                .append(escape(seeAlso))
-                .append('\n')
-                .toString();
+    private static String item(String term, String text) {
+        return ".TP\n.B " + escape(term) + "\n" + escape(text) + "\n";
     }
 
     /** Escapes text for roff, which treats a line that starts with a dot or a quote as a request. */

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 
@@ -67,9 +69,9 @@ public final class Packages {
     private void build() throws IOException {
         Path target = module.resolve("target");
         FileTree archive = program(lib).addAll(configFiles(), "etc/").addAll(sharedFiles(lib, DEBIAN_ZSH), "share/");
-        archive.copy(source("sbin/slotkeeper-hand-back"), "bin/slotkeeper-hand-back", FileTree.EXECUTABLE_MODE);
+        archive.copyProgram(source("sbin/slotkeeper-hand-back"), "bin/slotkeeper-hand-back");
         for (String unit : UNITS) {
-            archive.copy(source("systemd/" + unit), "share/slotkeeper/systemd/" + unit, FileTree.REGULAR_MODE);
+            archive.copy(source("systemd/" + unit), "share/slotkeeper/systemd/" + unit);
         }
         String name = "slotkeeper-" + version;
         try (OutputStream out =
@@ -83,7 +85,7 @@ public final class Packages {
         installed(DEBIAN_UNITS, DEBIAN_ZSH)
                 .link("usr/bin/slotkeeper", "../share/slotkeeper/bin/slotkeeper")
                 .link(DEBIAN_UNITS + "timers.target.wants/" + TRAINING_TIMER, "../" + TRAINING_TIMER)
-                .copy(repository("LICENSE"), "usr/share/doc/slotkeeper/copyright", FileTree.REGULAR_MODE)
+                .copy(repository("LICENSE"), "usr/share/doc/slotkeeper/copyright")
                 .writeTo(Files.newOutputStream(target.resolve("debian-data.tar")), "");
         new FileTree()
                 .addAll(installed("usr/lib/systemd/system/", "zsh/site-functions/"), "root/")
@@ -98,15 +100,12 @@ public final class Packages {
                 .addAll(program(production), HOME)
                 .addAll(configFiles(), "etc/slotkeeper/")
                 .addAll(sharedFiles(production, zshDirectory), "usr/share/")
-                .copy(source("systemd/build-cds"), HOME + "systemd/build-cds", FileTree.EXECUTABLE_MODE)
-                .copy(source("sbin/slotkeeper-hand-back"), "usr/sbin/slotkeeper-hand-back", FileTree.EXECUTABLE_MODE)
-                .copy(
-                        source("systemd/slotkeeper.sysusers"),
-                        "usr/lib/sysusers.d/slotkeeper.conf",
-                        FileTree.REGULAR_MODE);
+                .copyProgram(source("systemd/build-cds"), HOME + "systemd/build-cds")
+                .copyProgram(source("sbin/slotkeeper-hand-back"), "usr/sbin/slotkeeper-hand-back")
+                .copy(source("systemd/slotkeeper.sysusers"), "usr/lib/sysusers.d/slotkeeper.conf");
         for (String unit :
                 Stream.concat(UNITS.stream(), TRAINING_UNITS.stream()).toList()) {
-            files.copy(source("systemd/" + unit), unitDirectory + unit, FileTree.REGULAR_MODE);
+            files.copy(source("systemd/" + unit), unitDirectory + unit);
         }
         for (String service : List.of("slotkeeper-coordinator", "slotkeeper-host-agent")) {
             files.add(
@@ -124,7 +123,7 @@ public final class Packages {
 
     private FileTree program(LibDirectory shipped) throws IOException {
         return new FileTree()
-                .copy(repository("slotkeeper"), "bin/slotkeeper", FileTree.EXECUTABLE_MODE)
+                .copyProgram(repository("slotkeeper"), "bin/slotkeeper")
                 .addAll(shipped.files(), "lib/");
     }
 
@@ -149,13 +148,10 @@ public final class Packages {
         StringBuilder text =
                 new StringBuilder("The libraries bundled with Slotkeeper, and their licences (SPDX). Their notice files"
                         + " are in the notices folder.\n\n");
-        for (Library library : lib.libraries()) {
+        for (Library library : Stream.concat(lib.libraries().stream(), lib.operatorLibraries().stream())
+                .toList()) {
             text.append(library.group() + ":" + library.artifact() + " " + library.version() + "  " + library.licence()
-                    + "\n");
-        }
-        for (Library library : lib.operatorLibraries()) {
-            text.append(library.group() + ":" + library.artifact() + " " + library.version() + "  " + library.licence()
-                    + "  (operator only)\n");
+                    + (lib.libraries().contains(library) ? "\n" : "  (operator only)\n"));
         }
         return text.toString();
     }
@@ -166,8 +162,8 @@ public final class Packages {
      */
     private FileTree configFiles() throws IOException {
         return new FileTree()
-                .copy(source("etc/coordinator.yaml"), "coordinator.yaml", FileTree.REGULAR_MODE)
-                .copy(source("etc/agent.yaml"), "agent.yaml", FileTree.REGULAR_MODE);
+                .copy(source("etc/coordinator.yaml"), "coordinator.yaml")
+                .copy(source("etc/agent.yaml"), "agent.yaml");
     }
 
     private FileTree sharedFiles(LibDirectory shipped, String zshDirectory) throws IOException {
@@ -178,27 +174,23 @@ public final class Packages {
                 .add("fish/vendor_completions.d/slotkeeper.fish", Completion.fish(commands))
                 .addAll(sbom("dist", "doc/slotkeeper/slotkeeper.cdx.json", shipped.libraries()), "")
                 .add("doc/slotkeeper/licences.txt", licences(shipped))
-                .copy(repository("LICENSE"), "doc/slotkeeper/LICENSE", FileTree.REGULAR_MODE)
-                .copy(repository("NOTICE"), "doc/slotkeeper/NOTICE", FileTree.REGULAR_MODE);
-        ServerDropIns.render(Files.readString(source("systemd/server-drop-in.conf")))
+                .copy(repository("LICENSE"), "doc/slotkeeper/LICENSE")
+                .copy(repository("NOTICE"), "doc/slotkeeper/NOTICE");
+        serverDropIns(Files.readString(source("systemd/server-drop-in.conf")))
                 .forEach((name, text) -> files.add("slotkeeper/systemd/" + name, text));
-        files.copy(
-                source("systemd/drain-before-stop"), "slotkeeper/systemd/drain-before-stop", FileTree.EXECUTABLE_MODE);
-        files.copy(source("hooks/virtual-address"), "slotkeeper/hooks/virtual-address", FileTree.EXECUTABLE_MODE);
-        files.copy(
-                source("systemd/virtual-address.conf"),
-                "slotkeeper/systemd/virtual-address.conf",
-                FileTree.REGULAR_MODE);
-        files.copy(repository("deploy/haproxy/haproxy.cfg"), "slotkeeper/haproxy/haproxy.cfg", FileTree.REGULAR_MODE);
+        files.copyProgram(source("systemd/drain-before-stop"), "slotkeeper/systemd/drain-before-stop");
+        files.copyProgram(source("hooks/virtual-address"), "slotkeeper/hooks/virtual-address");
+        files.copy(source("systemd/virtual-address.conf"), "slotkeeper/systemd/virtual-address.conf");
+        files.copy(repository("deploy/haproxy/haproxy.cfg"), "slotkeeper/haproxy/haproxy.cfg");
         for (String name : MONITORING) {
-            files.copy(repository("deploy/monitoring/" + name), "slotkeeper/monitoring/" + name, FileTree.REGULAR_MODE);
+            files.copy(repository("deploy/monitoring/" + name), "slotkeeper/monitoring/" + name);
         }
         commands.forEach(
                 command -> files.add("man/man1/" + ManualPages.file(command) + ".1", ManualPages.of(command, version)));
         for (Library library : shipped.libraries()) {
             library.notices()
-                    .forEach((name, text) -> files.add(
-                            "doc/slotkeeper/notices/" + library.artifact() + "/" + name, FileTree.REGULAR_MODE, text));
+                    .forEach((name, text) ->
+                            files.add("doc/slotkeeper/notices/" + library.artifact() + "/" + name, text));
         }
         return files;
     }
@@ -209,5 +201,24 @@ public final class Packages {
 
     private Path repository(String name) {
         return module.resolveSibling(name);
+    }
+
+    /**
+     * Returns the systemd drop-ins for Debian's server units, by file name. A drop-in can only replace {@code ExecStart} as a whole, so each
+     * unit needs its own.
+     */
+    static SortedMap<String, String> serverDropIns(String template) {
+        SortedMap<String, String> files = new TreeMap<>();
+        for (String server : List.of("redis", "valkey")) {
+            String unit = server + "-server";
+            String start = "/usr/bin/" + unit + " /etc/" + server + "/" + server;
+            files.put(unit + ".conf", fill(template, unit, unit, start + ".conf"));
+            files.put(unit + "@.conf", fill(template, unit + "@", unit + "@NAME", start + "-%i.conf"));
+        }
+        return files;
+    }
+
+    private static String fill(String template, String unit, String instance, String start) {
+        return template.replace("@UNIT@", unit).replace("@INSTANCE@", instance).replace("@START@", start);
     }
 }

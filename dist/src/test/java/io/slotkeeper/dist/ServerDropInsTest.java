@@ -23,7 +23,7 @@ class ServerDropInsTest {
 
     @Test
     void everyServerUnitGetsTheBootGuardAfterItsConfigFile() throws IOException {
-        Map<String, String> files = ServerDropIns.render(Files.readString(FILES.resolve("server-drop-in.conf")));
+        Map<String, String> files = Packages.serverDropIns(Files.readString(FILES.resolve("server-drop-in.conf")));
 
         assertThat(files)
                 .containsOnlyKeys(
