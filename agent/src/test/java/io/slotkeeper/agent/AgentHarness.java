@@ -274,7 +274,18 @@ final class AgentHarness implements AutoCloseable {
     }
 
     CommandReply promote(int index, SlotSet slots, String stoppedRunId) {
-        return promote(index, new AgentCommand.Promote(slots, 0, stoppedRunId, LeaseTiming.defaults()));
+        return promote(
+                index,
+                new AgentCommand.Promote(
+                        slots,
+                        SlotSet.empty(),
+                        0,
+                        "",
+                        stoppedRunId,
+                        LeaseTiming.defaults(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty()));
     }
 
     /**

@@ -21,6 +21,7 @@ import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.WriteLoad;
 import io.slotkeeper.testkit.WriteLoadOptions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -202,7 +203,15 @@ class AgentIT {
         harness.expectDone(
                 to,
                 new AgentCommand.Promote(
-                        SlotSet.all(), offset, harness.state(from).runId(), LeaseTiming.defaults()));
+                        SlotSet.all(),
+                        SlotSet.empty(),
+                        offset,
+                        "",
+                        harness.state(from).runId(),
+                        LeaseTiming.defaults(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty()));
         long promoted = System.nanoTime();
         CommandReply resumed = harness.expectDone(from, new AgentCommand.ResumeWrites(true));
         System.out.println("switchover " + (promoted - start) / 1000 + " us to promotion, "

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -188,7 +189,8 @@ class BusyCandidateIT {
                 harness.state(0).runId(),
                 LeaseTiming.defaults(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     private void assertPromotedWithAllKeys(Future<CommandReply> pendingReply) {

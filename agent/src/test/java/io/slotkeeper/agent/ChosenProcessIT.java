@@ -9,6 +9,7 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +46,8 @@ class ChosenProcessIT {
                 harness.state(0).runId(),
                 LeaseTiming.defaults(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
         return harness.promote(1, command);
     }
 }

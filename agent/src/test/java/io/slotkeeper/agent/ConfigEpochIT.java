@@ -16,6 +16,7 @@ import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -200,7 +201,15 @@ class ConfigEpochIT {
 
     private static void promote(AgentHarness harness, String runId, FormerPrimary former) {
         AgentCommand command = new AgentCommand.Promote(
-                SlotSet.all(), SlotSet.empty(), 0, "", runId, LeaseTiming.defaults(), List.of(), List.of(former));
+                SlotSet.all(),
+                SlotSet.empty(),
+                0,
+                "",
+                runId,
+                LeaseTiming.defaults(),
+                List.of(),
+                List.of(former),
+                Optional.empty());
         assertThat(harness.promote(1, command).result()).isEqualTo(Result.DONE);
     }
 }

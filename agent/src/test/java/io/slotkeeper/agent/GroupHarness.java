@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
@@ -90,7 +91,8 @@ final class GroupHarness implements AutoCloseable {
                 paused.runId(),
                 LeaseTiming.defaults(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** Returns a new client of the node, which is closed with the harness. */

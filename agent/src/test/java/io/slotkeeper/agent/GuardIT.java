@@ -18,6 +18,8 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -106,7 +108,16 @@ class GuardIT {
             harness.formPair();
             harness.grantingLeases = false;
             AgentHarness.get(harness.vertx.timer(1500));
-            AgentCommand command = new AgentCommand.Promote(SlotSet.all(), 0, "", LeaseTiming.defaults());
+            AgentCommand command = new AgentCommand.Promote(
+                    SlotSet.all(),
+                    SlotSet.empty(),
+                    0,
+                    "",
+                    "",
+                    LeaseTiming.defaults(),
+                    List.of(),
+                    List.of(),
+                    Optional.empty());
             CommandReply refused = harness.execute(1, command);
 
             assertThat(refused.result()).isEqualTo(Result.REFUSED_PROMISED);
@@ -134,7 +145,16 @@ class GuardIT {
 
             CommandReply reply = harness.promote(
                     0,
-                    new AgentCommand.Promote(SlotSet.all(), 0, harness.state(1).runId(), LeaseTiming.ofLease(10_000)));
+                    new AgentCommand.Promote(
+                            SlotSet.all(),
+                            SlotSet.empty(),
+                            0,
+                            "",
+                            harness.state(1).runId(),
+                            LeaseTiming.ofLease(10_000),
+                            List.of(),
+                            List.of(),
+                            Optional.empty()));
 
             assertThat(reply.result()).as(reply.text()).isEqualTo(Result.DONE);
             assertThat(reply.report().nodeState().orElseThrow().fenced()).isFalse();

@@ -11,6 +11,7 @@ import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.LongScript;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +38,7 @@ class LongScriptIT {
             List<AgentCommand> commands = List.of(
                     new SlotCommand.PurgeSlots(SLOTS, harness.id(1), 250),
                     new AgentCommand.Configure(Map.of("maxmemory-samples", "7")),
-                    new AgentCommand.Release(NodeConfig.DEFAULTS));
+                    new AgentCommand.Release(NodeConfig.DEFAULTS, Optional.empty()));
             LongScript script = new LongScript(harness.redis.server(0).address());
             try (script) {
                 assertThat(harness.execute(0, new AgentCommand.ResumeWrites(true))

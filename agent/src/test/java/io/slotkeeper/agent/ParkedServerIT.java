@@ -14,6 +14,7 @@ import io.slotkeeper.testkit.RedisProbe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,7 +88,7 @@ class ParkedServerIT {
             harness.await(2, report -> report.process() == ProcessState.GONE);
 
             for (int i = 0; i < 3; i++) {
-                String reply = harness.execute(i, new AgentCommand.Release(NodeConfig.DEFAULTS))
+                String reply = harness.execute(i, new AgentCommand.Release(NodeConfig.DEFAULTS, Optional.empty()))
                         .text();
                 assertThat(file(group, i))
                         .as("node %d: %s", i, reply)

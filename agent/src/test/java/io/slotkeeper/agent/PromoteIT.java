@@ -14,6 +14,7 @@ import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
@@ -110,7 +111,8 @@ class PromoteIT {
                     runId,
                     LeaseTiming.defaults(),
                     List.of(),
-                    List.of());
+                    List.of(),
+                    Optional.empty());
             Awaitility.await()
                     .until(() -> harness.execute(1, partialPromotion)
                             .text()
@@ -154,7 +156,8 @@ class PromoteIT {
                             runId,
                             LeaseTiming.defaults(),
                             ownerChanges,
-                            List.of()));
+                            List.of(),
+                            Optional.empty()));
 
             assertThat(reply.text()).isEmpty();
             assertThat(harness.state(3).slots()).isEqualTo(first);
@@ -238,6 +241,7 @@ class PromoteIT {
                 harness.state(0).runId(),
                 LeaseTiming.defaults(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

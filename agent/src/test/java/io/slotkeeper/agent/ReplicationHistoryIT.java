@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -145,7 +146,7 @@ class ReplicationHistoryIT {
 
             harness.redis.server(0).kill9();
             harness.await(0, report -> report.process() == ProcessState.GONE);
-            harness.execute(0, new AgentCommand.Release(NodeConfig.DEFAULTS));
+            harness.execute(0, new AgentCommand.Release(NodeConfig.DEFAULTS, Optional.empty()));
             assertThat(firstStateAfterRestart(harness).fullSyncBlocked())
                     .as("after the release")
                     .isFalse();

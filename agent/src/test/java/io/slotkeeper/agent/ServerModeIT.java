@@ -39,7 +39,9 @@ class ServerModeIT {
             harness.awaitHeartbeat(
                     0, beat -> beat.group().orElseThrow().sentinels().equals(List.of("127.0.0.1:26379")));
             harness.awaitHeartbeat(
-                    0, beat -> beat.group().equals(Optional.of(new GroupReport("", List.of(), true, 0))));
+                    0,
+                    beat -> beat.group()
+                            .equals(Optional.of(new GroupReport("", List.of(), true, 0, Optional.empty()))));
 
             assertThat(harness.state(0).fenced()).isTrue();
             assertThat(client.config(SyncGuard.SETTING)).isEqualTo(delay);

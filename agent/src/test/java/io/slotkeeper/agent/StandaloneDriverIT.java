@@ -328,7 +328,7 @@ class StandaloneDriverIT {
             assertThat(own.values()).containsEntry("replica-read-only", "no").containsEntry("masterauth", "");
 
             harness.grantingLeases = false;
-            harness.expectDone(0, new AgentCommand.Release(original));
+            harness.expectDone(0, new AgentCommand.Release(original, Optional.empty()));
             assertThat(client.config("replica-read-only")).isEqualTo("no");
 
             client.command("CONFIG", "SET", "replica-read-only", "yes");

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
@@ -88,7 +89,15 @@ class ValkeyTakeoverIT {
                 ? List.of()
                 : List.of(new SlotStateChange(SlotStateChange.Kind.NODE, gained, harness.id(3)));
         promote(new AgentCommand.Promote(
-                gained, SlotSet.all().minus(gained), 0, "", "", LeaseTiming.defaults(), slotStates, List.of()));
+                gained,
+                SlotSet.all().minus(gained),
+                0,
+                "",
+                "",
+                LeaseTiming.defaults(),
+                slotStates,
+                List.of(),
+                Optional.empty()));
         assertThat(harness.state(3).keys()).isZero();
 
         harness.redis.server(3).stop();
@@ -174,7 +183,8 @@ class ValkeyTakeoverIT {
                 "",
                 LeaseTiming.defaults(),
                 slotStates,
-                List.of()));
+                List.of(),
+                Optional.empty()));
 
         assertThat(harness.state(3).keys()).isEqualTo(1);
         assertThat(harness.state(3).slots()).isEqualTo(SlotSet.empty());
@@ -191,7 +201,15 @@ class ValkeyTakeoverIT {
                 List.of(new SlotStateChange(SlotStateChange.Kind.IMPORTING, SlotSet.all(), harness.id(0)));
 
         promote(new AgentCommand.Promote(
-                SlotSet.empty(), SlotSet.all(), 0, "", "", LeaseTiming.defaults(), slotStates, List.of()));
+                SlotSet.empty(),
+                SlotSet.all(),
+                0,
+                "",
+                "",
+                LeaseTiming.defaults(),
+                slotStates,
+                List.of(),
+                Optional.empty()));
 
         assertThat(harness.state(3).keys()).isEqualTo(1);
         assertThat(harness.state(3).anomalies().open()).isEqualTo(SlotSet.all());
@@ -215,7 +233,15 @@ class ValkeyTakeoverIT {
 
     private static AgentCommand promotion(SlotSet slots, SlotSet otherShardsSlots, long minOffset) {
         return new AgentCommand.Promote(
-                slots, otherShardsSlots, minOffset, "", "", LeaseTiming.defaults(), List.of(), List.of());
+                slots,
+                otherShardsSlots,
+                minOffset,
+                "",
+                "",
+                LeaseTiming.defaults(),
+                List.of(),
+                List.of(),
+                Optional.empty());
     }
 
     /** Gives node 1 a slot, and waits until nodes 0 and 3 know that. */

@@ -65,7 +65,8 @@ final class PromotionWarmUp {
                 "",
                 LeaseTiming.defaults(),
                 List.of(),
-                List.of(new FormerPrimary(new NodeId("0".repeat(40)), 0)));
+                List.of(new FormerPrimary(new NodeId("0".repeat(40)), 0)),
+                Optional.empty());
         GuardedCommand command = GuardedCommand.decode(
                 new GuardedCommand(0, new Guard(0, "", 0, notAfterNanos), "warm-up", promote).encode());
         return handler.handle(

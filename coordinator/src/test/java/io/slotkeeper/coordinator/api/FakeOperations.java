@@ -22,18 +22,18 @@ import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.LostWrites;
 import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
-import io.slotkeeper.core.raftlog.ClusterInitialized;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.raftlog.ElectionKind;
-import io.slotkeeper.core.raftlog.NodeRegistered;
+import io.slotkeeper.core.raftlog.LayoutRecord.ClusterInitialized;
+import io.slotkeeper.core.raftlog.LayoutRecord.ShardFormed;
+import io.slotkeeper.core.raftlog.LayoutRecord.ShardsPlanned;
+import io.slotkeeper.core.raftlog.NodeRecord.NodeRegistered;
 import io.slotkeeper.core.raftlog.OperationChanged;
 import io.slotkeeper.core.raftlog.OperationStarted;
 import io.slotkeeper.core.raftlog.OperationThrottled;
 import io.slotkeeper.core.raftlog.PrimaryActivated;
 import io.slotkeeper.core.raftlog.PrimaryElected;
-import io.slotkeeper.core.raftlog.ShardFormed;
-import io.slotkeeper.core.raftlog.ShardsPlanned;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.DrillResult;
@@ -264,7 +264,9 @@ public class FakeOperations implements CoordinatorOperations {
                         moves.stream()
                                 .map(move -> Optional.of(new ScanStats(3, 300, SlotSet.empty(), 200)))
                                 .toList(),
-                        moves.stream().map(move -> OptionalLong.of(200)).toList()));
+                        moves.stream().map(move -> OptionalLong.of(200)).toList(),
+                        List.of(),
+                        Optional.empty()));
             }
             record = new OperationStarted(id, plan, start.settings(), AT);
         } else {

@@ -6,6 +6,7 @@ import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.overview.ShardStatus;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -62,7 +63,11 @@ record FakeOverview(ClusterState state, FakeServers servers) {
                 primary ? Optional.of(nodeState(node)) : Optional.empty(),
                 primary ? 0 : -1,
                 false,
-                "");
+                "",
+                Optional.empty(),
+                NodeCondition.DEFAULT_PRIORITY,
+                false,
+                Optional.empty());
     }
 
     private static ReportedNodeState nodeState(Node node) {

@@ -7,6 +7,7 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -15,10 +16,10 @@ import io.slotkeeper.core.protocol.ReplicaRequirement;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.TopologyAnomalies;
-import io.slotkeeper.core.raftlog.ClusterInitialized;
 import io.slotkeeper.core.raftlog.GroupChanged;
+import io.slotkeeper.core.raftlog.LayoutRecord.ClusterInitialized;
 import io.slotkeeper.core.raftlog.ManagementModeChanged;
-import io.slotkeeper.core.raftlog.NodeRegistered;
+import io.slotkeeper.core.raftlog.NodeRecord.NodeRegistered;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Arrays;
 import java.util.List;
@@ -98,7 +99,14 @@ public final class FakeServers {
                 false,
                 "",
                 Optional.of(new GroupReport(
-                        group.map(Shard::id).orElse(""), observed ? List.of(SENTINEL) : List.of(), true, 0)));
+                        group.map(Shard::id).orElse(""),
+                        observed ? List.of(SENTINEL) : List.of(),
+                        true,
+                        0,
+                        Optional.empty())),
+                NodeCondition.DEFAULT_PRIORITY,
+                false,
+                Optional.empty());
     }
 
     private static ReportedNodeState state(Node node, boolean primaryInMap, Condition condition) {

@@ -225,10 +225,10 @@ class OpenApiTest {
         openApi.check("post", path, api.post(path, "{}"), 415);
         assertThat(api.operations.maintenanceRequests)
                 .containsExactly(
-                        new MaintenanceRequest.Declare("user:app", Optional.of("+@all"), true),
-                        new MaintenanceRequest.Declare("setting:save", Optional.of(""), false),
-                        new MaintenanceRequest.Declare("setting:save", Optional.empty(), false),
-                        new MaintenanceRequest.Declare("function:f", Optional.of("#!lua name=f"), false),
+                        new MaintenanceRequest.Declare("user:app", Optional.of("+@all"), true, false, false),
+                        new MaintenanceRequest.Declare("setting:save", Optional.of(""), false, false, false),
+                        new MaintenanceRequest.Declare("setting:save", Optional.empty(), false, false, false),
+                        new MaintenanceRequest.Declare("function:f", Optional.of("#!lua name=f"), false, false, false),
                         new MaintenanceRequest.Declare("setting:a", Optional.of("1"), false, true, true));
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.raftlog.ClusterInitialized;
 import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.LayoutRecord.ClusterInitialized;
 import io.slotkeeper.core.raftlog.ManagementMode;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -68,7 +68,7 @@ class RequestCodecTest {
                         "{'sentinellookup':'" + "a".repeat(40) + "'}"),
                 Arguments.of(
                         "custody",
-                        new ManagementRequest(ManagementAction.ADOPT, true),
+                        new ManagementRequest(ManagementAction.ADOPT, true, Optional.empty()),
                         "{'wish':'ADOPT','dryRun':true}"),
                 Arguments.of(
                         "drill",
@@ -165,8 +165,8 @@ class RequestCodecTest {
                 new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.empty(), 2000, true, Optional.of("b"), true),
                 new ManagementRequest(ManagementAction.RELEASE, false, Optional.of("jobs")),
                 new MaintenanceRequest.Reassign("s1", true),
-                new MaintenanceRequest.Declare("user:app", Optional.of("on"), true),
-                new MaintenanceRequest.Declare("setting:save", Optional.empty(), false),
+                new MaintenanceRequest.Declare("user:app", Optional.of("on"), true, false, false),
+                new MaintenanceRequest.Declare("setting:save", Optional.empty(), false, false, false),
                 new MaintenanceRequest.Declare("setting:maxmemory", Optional.of("1"), false, true, true),
                 new OperationRequest.Control(7, OperationRequest.Action.ABORT, 0),
                 new OperationRequest.Start(
@@ -190,7 +190,8 @@ class RequestCodecTest {
     /** Release 0.4.0 ignores the field {@code dryRun}, and would otherwise promote the replica. */
     @Test
     void aDryRunOfAPromotionHasItsOwnKind() {
-        PromotionRequest request = new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.empty(), 2000, true);
+        PromotionRequest request = new PromotionRequest(
+                ElectionKind.FAILOVER, "s1", Optional.empty(), 2000, true, Optional.empty(), false);
         JsonObject written = RequestCodec.PROMOTION.write(request);
         assertThat(Stream.of(ElectionKind.values()).map(ElectionKind::name)).doesNotContain(written.getString("kind"));
         assertThat(RequestCodec.PROMOTION.readRequest(written)).isEqualTo(request);

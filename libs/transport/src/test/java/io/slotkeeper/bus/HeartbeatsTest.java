@@ -91,6 +91,7 @@ class HeartbeatsTest {
                 Optional.of(CONDITION),
                 Optional.of(EXTERNAL_ADDRESS),
                 Optional.of(LOAD),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -147,6 +147,7 @@ final class SimulatedAgent {
                         ? Optional.of(new NodeLoad(
                                 name, Map.of(NodeLoad.MEMORY_BYTES, nodeState.offset(), NodeLoad.CLIENTS, 1L)))
                         : Optional.empty(),
+                Optional.empty(),
                 Optional.empty()));
     }
 

@@ -105,6 +105,7 @@ public final class FakeStandaloneCommands {
                 standalone.group,
                 standalone.sentinels,
                 node.up && listenedMillis >= GroupReport.HELLO_WINDOW_MILLIS,
-                connected);
+                connected,
+                Optional.empty());
     }
 }

@@ -214,7 +214,7 @@ public final class StagedCluster extends FakeCluster implements ExternalChanges 
     }
 
     public long requestManagement(ManagementAction action, boolean dryRun) {
-        return request(new ManagementRequest(action, dryRun));
+        return request(new ManagementRequest(action, dryRun, Optional.empty()));
     }
 
     /** Returns the result of a management request, or empty if there is no answer yet. */

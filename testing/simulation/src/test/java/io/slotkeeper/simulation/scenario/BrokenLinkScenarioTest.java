@@ -81,8 +81,8 @@ class BrokenLinkScenarioTest {
     }
 
     private PromotionResult.Planned plan(FakeAgent replica) {
-        long request = cluster.request(
-                new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.of(replica.name()), 1000, true));
+        long request = cluster.request(new PromotionRequest(
+                ElectionKind.FAILOVER, "s1", Optional.of(replica.name()), 1000, true, Optional.empty(), false));
         assertThat(cluster.runUntil(() -> cluster.answer(request).isPresent(), 1000))
                 .isTrue();
         assertThat(cluster.answer(request).orElseThrow()).isInstanceOf(PromotionResult.Planned.class);

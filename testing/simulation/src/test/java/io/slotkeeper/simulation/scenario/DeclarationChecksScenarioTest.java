@@ -81,7 +81,7 @@ class DeclarationChecksScenarioTest {
     @Test
     void anUndeclaredUserKeepsWhatTheRequestOmits() {
         cluster.agents().forEach(agent -> setUserRules(agent, "off " + OLD + " alldbs -@all (~a alldbs -@all +get)"));
-        assertDone(submit(new MaintenanceRequest.Declare(USER, Optional.of(NEW), true)));
+        assertDone(submit(new MaintenanceRequest.Declare(USER, Optional.of(NEW), true, false, false)));
         assertThat(declared().value(USER)).contains("off " + OLD + " -@all (~a -@all +get) " + NEW);
     }
 
@@ -133,7 +133,7 @@ class DeclarationChecksScenarioTest {
     }
 
     private MaintenanceResult set(String name, String value) {
-        return submit(new MaintenanceRequest.Declare(name, Optional.of(value), false));
+        return submit(new MaintenanceRequest.Declare(name, Optional.of(value), false, false, false));
     }
 
     private MaintenanceResult submit(MaintenanceRequest request) {

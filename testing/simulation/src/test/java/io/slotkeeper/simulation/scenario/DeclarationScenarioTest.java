@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Managed users, settings and functions reach all nodes. A declaration that the nodes reject is not stored. */
 class DeclarationScenarioTest {
     private static final MaintenanceRequest CLIENTS =
-            new MaintenanceRequest.Declare("setting:maxclients", Optional.of("5000"), false);
+            new MaintenanceRequest.Declare("setting:maxclients", Optional.of("5000"), false, false, false);
 
     private final StagedCluster cluster = StagedCluster.formed(1, 1);
 
@@ -65,16 +65,17 @@ class DeclarationScenarioTest {
     void aSettingThatIsSetInPartsKeepsItsEarlierParts() {
         String name = "setting:client-output-buffer-limit";
         agents().forEach(agent -> reportRevision(agent, 0, Map.of()));
-        submit(new MaintenanceRequest.Declare(name, Optional.of("replica 2gb 1gb 120"), false));
+        submit(new MaintenanceRequest.Declare(name, Optional.of("replica 2gb 1gb 120"), false, false, false));
 
-        assertThat(submit(new MaintenanceRequest.Declare(name, Optional.of("pubsub 64mb 16mb 60"), false)))
+        assertThat(submit(
+                        new MaintenanceRequest.Declare(name, Optional.of("pubsub 64mb 16mb 60"), false, false, false)))
                 .isInstanceOfSatisfying(
                         MaintenanceResult.Done.class,
                         done -> assertThat(done.text())
                                 .endsWith("The managed value is now 'replica 2gb 1gb 120 pubsub 64mb 16mb 60'."));
         assertThat(declared().value(name)).contains("replica 2gb 1gb 120 pubsub 64mb 16mb 60");
 
-        submit(new MaintenanceRequest.Declare(name, Optional.empty(), false));
+        submit(new MaintenanceRequest.Declare(name, Optional.empty(), false, false, false));
         assertThat(declared().value(name)).isEmpty();
     }
 
@@ -141,7 +142,7 @@ class DeclarationScenarioTest {
     void theHighestOfTwoRaisedLimitsWinsAndOtherChangesAreReverted() {
         agents().forEach(agent -> reportRevision(agent, 0, Map.of()));
         submit(CLIENTS);
-        submit(new MaintenanceRequest.Declare("setting:timeout", Optional.of("10"), false));
+        submit(new MaintenanceRequest.Declare("setting:timeout", Optional.of("10"), false, false, false));
         agents().forEach(agent -> reportRevision(agent, 2, Map.of()));
         cluster.run(5000);
 
@@ -168,8 +169,8 @@ class DeclarationScenarioTest {
         FakeAgent replica = adopting.replicasOf("s1").get(0);
         Stream.of(primary, replica)
                 .forEach(agent -> agent.reportCondition(condition(agent).withDeclared(0, "", Map.of())));
-        for (MaintenanceRequest request :
-                List.of(CLIENTS, new MaintenanceRequest.Declare("user:app", Optional.of("~* +@all"), false))) {
+        for (MaintenanceRequest request : List.of(
+                CLIENTS, new MaintenanceRequest.Declare("user:app", Optional.of("~* +@all"), false, false, false))) {
             long id = adopting.request(request);
             assertThat(adopting.runUntil(() -> adopting.maintenanceAnswer(id).isPresent(), 10_000))
                     .isTrue();
@@ -187,15 +188,15 @@ class DeclarationScenarioTest {
     void aFunctionLibraryIsTriedOnAPrimary() {
         agents().forEach(agent -> reportRevision(agent, 0, Map.of()));
         String code = "#!lua name=mylib\nredis.register_function('f', function() return 1 end)";
-        assertThat(submit(new MaintenanceRequest.Declare("function:other", Optional.of(code), false)))
+        assertThat(submit(new MaintenanceRequest.Declare("function:other", Optional.of(code), false, false, false)))
                 .isInstanceOfSatisfying(
                         Result.Refused.class,
                         refused -> assertThat(refused.text()).contains("#!lua name=other"));
-        assertThat(submit(new MaintenanceRequest.Declare("function:mylib", Optional.of(code), false)))
+        assertThat(submit(new MaintenanceRequest.Declare("function:mylib", Optional.of(code), false, false, false)))
                 .isInstanceOfSatisfying(
                         MaintenanceResult.Done.class,
                         done -> assertThat(done.text()).isEqualTo("Function library 'mylib' is applied on 2 nodes."));
-        assertThat(submit(new MaintenanceRequest.Declare("function:mylib", Optional.empty(), false)))
+        assertThat(submit(new MaintenanceRequest.Declare("function:mylib", Optional.empty(), false, false, false)))
                 .isInstanceOf(MaintenanceResult.Done.class);
         assertThat(declared().value("function:mylib")).contains("");
         assertThat(declared().of(Declared.FUNCTION)).isEmpty();
@@ -258,7 +259,8 @@ class DeclarationScenarioTest {
                 "port",
                 "primaryauth",
                 "slave-announce-ip")) {
-            MaintenanceRequest request = new MaintenanceRequest.Declare("setting:" + name, Optional.of("1"), false);
+            MaintenanceRequest request =
+                    new MaintenanceRequest.Declare("setting:" + name, Optional.of("1"), false, false, false);
             assertThat(submit(request))
                     .isInstanceOfSatisfying(
                             Result.Refused.class,

@@ -188,7 +188,7 @@ class GroupManagementScenarioTest {
         StagedCluster cluster = StagedGroups.formed(1, GROUP);
         cluster.dataInvariants().begin();
 
-        cluster.request(new ManagementRequest(ManagementAction.RELEASE, false));
+        cluster.request(new ManagementRequest(ManagementAction.RELEASE, false, Optional.empty()));
         cluster.restartUnnoticed(cluster.agent("a2"), true);
         cluster.run(2000);
 

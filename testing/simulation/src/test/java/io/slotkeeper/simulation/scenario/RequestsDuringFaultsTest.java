@@ -142,7 +142,7 @@ class RequestsDuringFaultsTest {
                 Optional.of(
                         request(OperationKind.ADD_REPLICA, ID, addSpare(cluster).name()));
             case MOVE -> Optional.of(request(OperationKind.MOVE, "s2"));
-            case RELEASE -> Optional.of(new ManagementRequest(ManagementAction.RELEASE, false));
+            case RELEASE -> Optional.of(new ManagementRequest(ManagementAction.RELEASE, false, Optional.empty()));
             case SWITCHOVER -> Optional.of(new PromotionRequest(ElectionKind.SWITCHOVER, ID, Optional.empty(), 5000));
             case DRAIN -> Optional.of(new MaintenanceRequest.Drain(primary.name(), 5000, false));
         };

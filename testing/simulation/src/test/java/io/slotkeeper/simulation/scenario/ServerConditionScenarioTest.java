@@ -81,7 +81,8 @@ class ServerConditionScenarioTest {
     }
 
     private PromotionResult switchOver(Optional<String> to, boolean dryRun) {
-        long request = cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, "s1", to, 5000, dryRun));
+        long request = cluster.request(
+                new PromotionRequest(ElectionKind.SWITCHOVER, "s1", to, 5000, dryRun, Optional.empty(), false));
         assertThat(cluster.runUntil(() -> cluster.answer(request).isPresent(), 1000))
                 .isTrue();
         return cluster.answer(request).orElseThrow();

@@ -61,7 +61,8 @@ class SwitchoverScenarioTest {
                                 "run-" + old.identity().port() + "-1",
                                 LeaseTiming.defaults(),
                                 List.of(),
-                                List.of(new FormerPrimary(old.node().id(), 1))),
+                                List.of(new FormerPrimary(old.node().id(), 1)),
+                                Optional.empty()),
                         new AgentCommand.ResumeWrites(true));
         PromotionResult.Promoted promoted =
                 (PromotionResult.Promoted) cluster.answer(request).orElseThrow();

@@ -2,7 +2,6 @@ package io.slotkeeper.core.overview;
 
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.GroupReport;
-import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -47,72 +46,6 @@ public record NodeStatus(
         int priority,
         boolean removed,
         Optional<ServerRelease> release) {
-    /** Creates the status of a node in cluster mode that has the default priority. */
-    public NodeStatus(
-            String agent,
-            Optional<Node> node,
-            Optional<String> shard,
-            String role,
-            ProcessState process,
-            boolean agentAlive,
-            long reportAgeMillis,
-            NodeProblem problem,
-            Optional<ReportedNodeState> reportedState,
-            long lagBytes,
-            boolean drained,
-            String note) {
-        this(
-                agent,
-                node,
-                shard,
-                role,
-                process,
-                agentAlive,
-                reportAgeMillis,
-                problem,
-                reportedState,
-                lagBytes,
-                drained,
-                note,
-                Optional.empty(),
-                NodeCondition.DEFAULT_PRIORITY,
-                false,
-                Optional.empty());
-    }
-
-    /** Creates the status of a node that has the default priority. */
-    public NodeStatus(
-            String agent,
-            Optional<Node> node,
-            Optional<String> shard,
-            String role,
-            ProcessState process,
-            boolean agentAlive,
-            long reportAgeMillis,
-            NodeProblem problem,
-            Optional<ReportedNodeState> reportedState,
-            long lagBytes,
-            boolean drained,
-            String note,
-            Optional<GroupReport> groupReport) {
-        this(
-                agent,
-                node,
-                shard,
-                role,
-                process,
-                agentAlive,
-                reportAgeMillis,
-                problem,
-                reportedState,
-                lagBytes,
-                drained,
-                note,
-                groupReport,
-                NodeCondition.DEFAULT_PRIORITY,
-                false,
-                Optional.empty());
-    }
 
     /** Returns the node's group: the one in the map, or else the one that its agent names. Empty in cluster mode. */
     public Optional<String> group() {

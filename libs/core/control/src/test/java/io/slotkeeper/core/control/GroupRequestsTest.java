@@ -133,6 +133,6 @@ class GroupRequestsTest {
     }
 
     private static MaintenanceRequest setting(String name, String value) {
-        return new MaintenanceRequest.Declare(Declared.SETTING + name, Optional.of(value), false);
+        return new MaintenanceRequest.Declare(Declared.SETTING + name, Optional.of(value), false, false, false);
     }
 }

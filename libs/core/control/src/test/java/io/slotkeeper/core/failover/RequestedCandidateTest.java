@@ -50,7 +50,8 @@ class RequestedCandidateTest {
 
     @Test
     void aSwitchoverFollowsThePriorities() {
-        PromotionRequest dryRun = new PromotionRequest(ElectionKind.SWITCHOVER, "jobs", Optional.empty(), 2000, true);
+        PromotionRequest dryRun = new PromotionRequest(
+                ElectionKind.SWITCHOVER, "jobs", Optional.empty(), 2000, true, Optional.empty(), false);
         int priority = 50;
         for (String agent : List.of("a2", "a3")) {
             groups.server(agent).priority = priority--;

@@ -96,7 +96,9 @@ class GroupsTest {
     void adoptionAndReleaseAffectOnlyTheNamedGroup() {
         groups.observe("jobs", "a1", "a2");
         groups.observe("cache", "b1", "b2");
-        assertThat(groups.refuse(RefusalCode.WRONG_STATE, new ManagementRequest(ManagementAction.ADOPT, false)))
+        assertThat(groups.refuse(
+                        RefusalCode.WRONG_STATE,
+                        new ManagementRequest(ManagementAction.ADOPT, false, Optional.empty())))
                 .contains("--group");
 
         groups.accept(adopt("jobs"));
@@ -182,7 +184,7 @@ class GroupsTest {
     @Test
     void aManagedMemoryLimitThatWouldEvictKeysPreventsTheAdoption() {
         groups.form("cache", "b1", "b2");
-        groups.accept(new MaintenanceRequest.Declare("setting:maxmemory", Optional.of("10mb"), false));
+        groups.accept(new MaintenanceRequest.Declare("setting:maxmemory", Optional.of("10mb"), false, false, false));
         groups.observe("jobs", "a1", "a2");
 
         groups.server("a1").usedMemory = 50 << 20;

@@ -15,7 +15,7 @@ import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.raftlog.ExternalAddressChanged;
+import io.slotkeeper.core.raftlog.NodeRecord.ExternalAddressChanged;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -39,6 +39,7 @@ class ExternalAddressReportsTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(new ExternalAddressReport(agent, address)),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
         return loop.step(new ControlEvent.HeartbeatReceived(heartbeat), NOW).stream()

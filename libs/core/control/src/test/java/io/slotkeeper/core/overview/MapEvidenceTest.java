@@ -7,6 +7,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -207,6 +208,10 @@ class MapEvidenceTest {
                 Optional.of(state),
                 0,
                 false,
-                "");
+                "",
+                Optional.empty(),
+                NodeCondition.DEFAULT_PRIORITY,
+                false,
+                Optional.empty());
     }
 }

@@ -7,7 +7,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.raftlog.SentinelTargetChanged;
+import io.slotkeeper.core.raftlog.NodeRecord.SentinelTargetChanged;
 import io.slotkeeper.core.request.MaintenanceResult;
 import java.util.HashMap;
 import java.util.HashSet;

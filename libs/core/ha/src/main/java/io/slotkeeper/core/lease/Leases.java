@@ -26,9 +26,9 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.TimerStatus;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.ManagementMode;
-import io.slotkeeper.core.raftlog.PeersDropped;
 import io.slotkeeper.core.raftlog.PrimaryActivated;
 import io.slotkeeper.core.raftlog.ProposalSubject;
+import io.slotkeeper.core.raftlog.ReplicationRecord.PeersDropped;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.safety.Origin;
 import java.util.HashMap;
@@ -64,6 +64,7 @@ public final class Leases {
      * real replica would not work either, because the agent would try that replica's last known address.
      */
     private static final LeasePeer UNREACHABLE_PEER = new LeasePeer(new NodeId("0".repeat(40)), "", 0);
+
     /**
      * The maximum time between two rounds. A leader must find out whether it still leads even if it receives no
      * heartbeats.
@@ -375,6 +376,7 @@ public final class Leases {
     /** Records each fence that an agent reports in the history, exactly once. An instance belongs to one leadership. */
     private static final class FenceHistory {
         private final LoopContext context;
+
         /** The last recorded fence report, by agent name. */
         private final Map<String, Recorded> recorded = new HashMap<>();
 

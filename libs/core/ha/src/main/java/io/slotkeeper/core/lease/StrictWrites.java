@@ -9,7 +9,7 @@ import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.raftlog.ReplicasRequired;
+import io.slotkeeper.core.raftlog.ReplicationRecord.ReplicasRequired;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;

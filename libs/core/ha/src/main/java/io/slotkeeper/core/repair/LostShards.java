@@ -16,9 +16,9 @@ import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.PermittedCommand;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.raftlog.ShardReassigned;
-import io.slotkeeper.core.raftlog.ShardRecovered;
-import io.slotkeeper.core.raftlog.SlotsTaken;
+import io.slotkeeper.core.raftlog.LayoutRecord.ShardReassigned;
+import io.slotkeeper.core.raftlog.LayoutRecord.ShardRecovered;
+import io.slotkeeper.core.raftlog.LayoutRecord.SlotsTaken;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
 import io.slotkeeper.core.safety.Facts;
@@ -61,6 +61,7 @@ public final class LostShards {
     private final Leases leases;
     private final Map<String, Long> probedNanos = new HashMap<>();
     private final Map<String, Long> downSince = new HashMap<>();
+
     /** The shards whose primary has a pending command to delete imported keys. */
     private final Set<String> purging = new HashSet<>();
 

@@ -11,7 +11,7 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.raftlog.DataSetChanged;
+import io.slotkeeper.core.raftlog.ReplicationRecord.DataSetChanged;
 import io.slotkeeper.core.safety.DataSet;
 import io.slotkeeper.core.safety.Origin;
 import io.slotkeeper.core.safety.Position;

@@ -5,7 +5,7 @@ import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.raftlog.StandbyChanged;
+import io.slotkeeper.core.raftlog.ReplicationRecord.StandbyChanged;
 import java.util.List;
 import java.util.OptionalInt;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a node is fenced, by its lease keeper or by a command. */
@@ -47,7 +48,7 @@ class FencingTest extends LeaseKeeperFixture {
 
     private void pauseWithoutReplicas() {
         probePrimary("x", 0);
-        step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", 0, "x", TIMING, List.of())), 10);
+        step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", 0, "x", TIMING, List.of(), Optional.empty())), 10);
         step(new LeaseEvent.WritesPaused(300_000_000), 50);
     }
 

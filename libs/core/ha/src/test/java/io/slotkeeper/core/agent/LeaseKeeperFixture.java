@@ -6,6 +6,7 @@ import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Base class for tests of {@link LeaseKeeper}. Times are milliseconds on the agent's clock. The lease lasts 1000 ms,
@@ -24,8 +25,8 @@ abstract class LeaseKeeperFixture {
 
     List<LeaseEffect> grant(long term, String run, long sentMillis, long millis) {
         return step(
-                new LeaseEvent.Granted(
-                        new LeaseGrant(term, "s1", sentMillis * 1_000_000, run, TIMING, List.of(R2, R3))),
+                new LeaseEvent.Granted(new LeaseGrant(
+                        term, "s1", sentMillis * 1_000_000, run, TIMING, List.of(R2, R3), Optional.empty())),
                 millis);
     }
 

@@ -62,7 +62,8 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         grant(1, "x", 0, 10);
         LeasePeer withoutAddress = new LeasePeer(R3.node(), "", 0);
         step(
-                new LeaseEvent.Granted(new LeaseGrant(2, "s1", 200_000_000, "x", TIMING, List.of(R2, withoutAddress))),
+                new LeaseEvent.Granted(new LeaseGrant(
+                        2, "s1", 200_000_000, "x", TIMING, List.of(R2, withoutAddress), Optional.empty())),
                 210);
 
         assertThat(peerLeaseRequest(tick(800)).peers()).containsExactly(R2, R3);
@@ -110,7 +111,10 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         grant(1, "x", 0, 10);
         LeaseEffect.RequestPeerLease request = peerLeaseRequest(tick(600));
         LeaseTiming longer = TIMING.atLeast(8000);
-        step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", -7_000_000_000L, "x", longer, List.of(R2, R3))), 610);
+        step(
+                new LeaseEvent.Granted(
+                        new LeaseGrant(1, "s1", -7_000_000_000L, "x", longer, List.of(R2, R3), Optional.empty())),
+                610);
         peerReply(request.round(), R2, true, 700);
         peerReply(request.round(), R3, true, 700);
 
@@ -271,7 +275,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     @Test
     void shardWithoutReplicasIsNeverFenced() {
         probePrimary("x", 0);
-        step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", 0, "x", TIMING, List.of())), 10);
+        step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", 0, "x", TIMING, List.of(), Optional.empty())), 10);
 
         assertThat(tick(60_000)).isEmpty();
         assertThat(keeper.mayServe(60_000_000_000L)).isTrue();
@@ -360,7 +364,9 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         LeaseKeeper late = new LeaseKeeper(TIMING);
         long start = Long.MAX_VALUE - 500_000_000;
         late.step(new LeaseEvent.NodeProbed(Samples.id(1), "x", true, false, false, false), start);
-        late.step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", start, "x", TIMING, List.of(R2))), start);
+        late.step(
+                new LeaseEvent.Granted(new LeaseGrant(1, "s1", start, "x", TIMING, List.of(R2), Optional.empty())),
+                start);
 
         assertThat(late.mayServe(start + 999_999_999)).isTrue();
         assertThat(late.mayServe(start + 1_000_000_000)).isFalse();

@@ -12,6 +12,7 @@ import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -127,6 +128,15 @@ class PeerLeaseGranterTest {
     }
 
     private static AgentCommand.Promote promote(String stoppedRunId, long minOffset) {
-        return new AgentCommand.Promote(SlotSet.all(), minOffset, stoppedRunId, TIMING);
+        return new AgentCommand.Promote(
+                SlotSet.all(),
+                SlotSet.empty(),
+                minOffset,
+                "",
+                stoppedRunId,
+                TIMING,
+                List.of(),
+                List.of(),
+                Optional.empty());
     }
 }

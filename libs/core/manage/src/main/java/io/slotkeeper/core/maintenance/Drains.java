@@ -6,7 +6,7 @@ import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.raftlog.DrainEnded;
+import io.slotkeeper.core.raftlog.MaintenanceRecord.DrainEnded;
 
 /**
  * Ends the drain of a node once it has restarted and is either the primary or a replica in sync. The node is then

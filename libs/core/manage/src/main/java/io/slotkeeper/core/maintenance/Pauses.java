@@ -1,9 +1,9 @@
 package io.slotkeeper.core.maintenance;
 
 import io.slotkeeper.core.loop.LoopContext;
-import io.slotkeeper.core.raftlog.MaintenanceEnded;
-import io.slotkeeper.core.raftlog.MaintenancePaused;
-import io.slotkeeper.core.raftlog.PauseTimeUpdated;
+import io.slotkeeper.core.raftlog.MaintenanceRecord.MaintenanceEnded;
+import io.slotkeeper.core.raftlog.MaintenanceRecord.MaintenancePaused;
+import io.slotkeeper.core.raftlog.MaintenanceRecord.PauseTimeUpdated;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.HashMap;
 import java.util.Map;

@@ -13,7 +13,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.raftlog.DownNodesChanged;
+import io.slotkeeper.core.raftlog.NodeRecord.DownNodesChanged;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +43,7 @@ public final class DownNodes {
     private static final long PROBE_INTERVAL_MILLIS = 1000;
 
     private final LoopContext context;
+
     /** For each replica whose agent is lost: whether its last probe failed. */
     private final Map<NodeId, Boolean> probeFailed = new HashMap<>();
 

@@ -18,9 +18,9 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.raftlog.ClusterState;
-import io.slotkeeper.core.raftlog.ShardFormed;
-import io.slotkeeper.core.raftlog.ShardsPlanned;
-import io.slotkeeper.core.raftlog.SizeChanged;
+import io.slotkeeper.core.raftlog.LayoutRecord.ShardFormed;
+import io.slotkeeper.core.raftlog.LayoutRecord.ShardsPlanned;
+import io.slotkeeper.core.raftlog.LayoutRecord.SizeChanged;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Comparator;
@@ -41,6 +41,7 @@ public final class Formation {
     private final Map<String, Long> plannedNanos = new HashMap<>();
     private final ClusterScan<Boolean> ownersUp;
     private boolean stateChecked;
+
     /** The {@link ViewDigest} of the slot map, which is computed once for each version. */
     private long digest;
 

@@ -17,7 +17,7 @@ import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.raftlog.NodeRegistered;
+import io.slotkeeper.core.raftlog.NodeRecord.NodeRegistered;
 import io.slotkeeper.core.safety.DataSet;
 import java.util.HashMap;
 import java.util.Map;

@@ -16,8 +16,8 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.raftlog.ExternalAddressChanged;
-import io.slotkeeper.core.raftlog.NodeRegistered;
+import io.slotkeeper.core.raftlog.NodeRecord.ExternalAddressChanged;
+import io.slotkeeper.core.raftlog.NodeRecord.NodeRegistered;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +43,7 @@ public final class Registration {
     private final Set<String> pendingSubjects = new HashSet<>();
     private final Map<String, NodeProblem> recordedProblems = new HashMap<>();
     private final Map<String, Long> dismissed = new HashMap<>();
+
     /** When the node of each agent was last checked for membership in another cluster, by agent name. */
     private final Map<String, Long> surveyedNanos = new HashMap<>();
 

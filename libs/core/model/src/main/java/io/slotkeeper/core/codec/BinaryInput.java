@@ -1,6 +1,5 @@
 package io.slotkeeper.core.codec;
 
-import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.nio.ByteBuffer;
@@ -95,10 +94,6 @@ public final class BinaryInput {
 
     public SlotSet getSlots() {
         return get(() -> SlotSet.of(getList(in -> new SlotRange(in.getInt(), in.getInt()))));
-    }
-
-    public Address getAddress() {
-        return get(() -> new Address(getText(), getInt()));
     }
 
     /** Reads all remaining bytes as one message. A message that fails its own validation counts as malformed. */

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.codec;
 
-import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.nio.charset.StandardCharsets;
@@ -84,10 +83,6 @@ public final class BinaryOutput {
     public BinaryOutput putSlots(SlotSet slots) {
         List<SlotRange> ranges = slots.ranges();
         return putList(ranges, (out, range) -> out.putInt(range.first()).putInt(range.last()));
-    }
-
-    public BinaryOutput putAddress(Address address) {
-        return putText(address.host()).putInt(address.port());
     }
 
     public byte[] toByteArray() {

@@ -1,18 +1,13 @@
 package io.slotkeeper.core.operation;
 
-import java.util.Locale;
+import io.slotkeeper.core.map.Labeled;
 
 /** How to handle slots that hold a big key, whose migration blocks both nodes for a long time. */
-public enum BigKeyPolicy {
+public enum BigKeyPolicy implements Labeled {
     /** Migrates these slots after all others. */
     LAST,
     /** Leaves these slots on their current shard. */
     SKIP,
     /** Aborts the operation at the first such slot. */
-    ABORT;
-
-    /** Returns the name used in the APIs, such as {@code last}. */
-    public String label() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    ABORT
 }

@@ -1,9 +1,9 @@
 package io.slotkeeper.core.operation;
 
-import java.util.Locale;
+import io.slotkeeper.core.map.Labeled;
 
 /** The lifecycle state of an operation. The names are stored in log records. */
-public enum OperationState {
+public enum OperationState implements Labeled {
     /** The operation waits for an earlier operation to end. */
     QUEUED(false),
     /** The operation is in progress. */
@@ -26,10 +26,5 @@ public enum OperationState {
     /** Returns whether this state is final. */
     public boolean ended() {
         return ended;
-    }
-
-    /** Returns the name used in the APIs, such as {@code running}. */
-    public String label() {
-        return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,13 +1,13 @@
 package io.slotkeeper.core.plan;
 
 import io.slotkeeper.core.map.InSyncSet;
+import io.slotkeeper.core.map.Labeled;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
@@ -28,18 +28,13 @@ public record FailureReport(List<Loss> losses) {
     }
 
     /** A failure domain: a group of nodes that fail together. */
-    public enum Domain {
+    public enum Domain implements Labeled {
         ZONE,
-        HOST;
-
-        /** Returns the name used in the APIs. */
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        HOST
     }
 
     /** The effect of a loss on one shard. */
-    public enum Effect {
+    public enum Effect implements Labeled {
         /** The shard loses no node. */
         UNTOUCHED,
         /** The shard loses replicas, and its primary keeps serving. */
@@ -47,12 +42,7 @@ public record FailureReport(List<Loss> losses) {
         /** The primary is lost or was already down, and a replica takes over automatically. */
         FAILS_OVER,
         /** No remaining node is up and in sync, or none would be promoted automatically. */
-        LOST;
-
-        /** Returns the name used in the APIs, such as {@code fails-over}. */
-        public String label() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
-        }
+        LOST
     }
 
     /**
@@ -92,14 +82,6 @@ public record FailureReport(List<Loss> losses) {
      * Creates the report for a slot map. Nodes with an empty zone belong to no zone.
      *
      * @param inSync the nodes that are up and hold their shard's current data
-     */
-    public static FailureReport of(SlotMap map, Set<NodeId> inSync) {
-        return of(map, inSync, Set.of());
-    }
-
-    /**
-     * Like {@link #of(SlotMap, Set)}, for a map with standbys.
-     *
      * @param standbys the nodes with priority 0. They can survive, but do not keep a shard available
      */
     public static FailureReport of(SlotMap map, Set<NodeId> inSync, Set<NodeId> standbys) {

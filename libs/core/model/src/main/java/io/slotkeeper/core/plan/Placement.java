@@ -1,16 +1,16 @@
 package io.slotkeeper.core.plan;
 
+import io.slotkeeper.core.map.Labeled;
 import io.slotkeeper.core.map.ShardIdOrder;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The strategies for distributing slots over shards. Each strategy is a pure function. */
-public enum Placement {
+public enum Placement implements Labeled {
     /** Keeps each shard within one slot of its weighted share, and moves as few slots as possible. */
     BALANCED,
     /**
@@ -40,11 +40,6 @@ public enum Placement {
         return this == RING
                 ? RingPlacement.drain(current, shard, weights)
                 : BalancedPlacement.drain(current, shard, weights);
-    }
-
-    /** Returns the name used in settings and user output. */
-    public String label() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     /**

@@ -148,28 +148,6 @@ public sealed interface AgentCommand extends OutboundCommand
             formerPrimaries = List.copyOf(formerPrimaries);
         }
 
-        /** Creates a promotion that does not depend on the node's replication ID. */
-        public Promote(
-                SlotSet slots,
-                SlotSet otherShardsSlots,
-                long minOffset,
-                String expectedData,
-                String fencedRunId,
-                LeaseTiming timing,
-                List<SlotStateChange> slotStates,
-                List<FormerPrimary> formerPrimaries) {
-            this(
-                    slots,
-                    otherShardsSlots,
-                    minOffset,
-                    expectedData,
-                    fencedRunId,
-                    timing,
-                    slotStates,
-                    formerPrimaries,
-                    Optional.empty());
-        }
-
         /** Returns whether a replica with this replication ID still holds the data for which it was chosen. */
         public boolean acceptsReplicationId(String id) {
             return replicationId.map(id::equals).orElse(true);
@@ -181,11 +159,6 @@ public sealed interface AgentCommand extends OutboundCommand
          */
         public boolean isFor(String runId) {
             return minOffset > 0 || expectedData.isEmpty() || expectedData.equals(runId);
-        }
-
-        /** Creates a promotion without migrating slots and without information about former primaries. */
-        public Promote(SlotSet slots, long minOffset, String fencedRunId, LeaseTiming timing) {
-            this(slots, SlotSet.empty(), minOffset, "", fencedRunId, timing, List.of(), List.of());
         }
     }
 
@@ -310,10 +283,6 @@ public sealed interface AgentCommand extends OutboundCommand
      * @param ownSettings its further settings. Agents of release 0.3 cannot read this field
      */
     record Release(NodeConfig originalConfig, @AddedField Optional<OwnSettings> ownSettings) implements AgentCommand {
-        /** Creates a release that leaves the further settings to the agent's memory. */
-        public Release(NodeConfig originalConfig) {
-            this(originalConfig, Optional.empty());
-        }
 
         /** Returns all settings to restore. */
         public Map<String, String> settings() {

@@ -53,11 +53,6 @@ public record GroupReport(
         }
     }
 
-    /** Creates a section without a primary from a hello. */
-    public GroupReport(String group, List<String> sentinels, boolean listened, int connectedReplicas) {
-        this(group, sentinels, listened, connectedReplicas, Optional.empty());
-    }
-
     /** Returns the name of the node's group. */
     public String name() {
         return group.isEmpty() ? DEFAULT_NAME : group;

@@ -47,19 +47,6 @@ public record Heartbeat(
     static final int CAPABILITIES = 8;
     static final int GROUP = 9;
 
-    /** Creates the heartbeat of a server in cluster mode. */
-    public Heartbeat(
-            int level,
-            AgentReport report,
-            Optional<AgentLeaseStatus> leaseStatus,
-            Optional<DataReport> data,
-            Optional<NodeCondition> condition,
-            Optional<ExternalAddressReport> externalAddress,
-            Optional<NodeLoad> load,
-            Optional<ServerCapabilities> capabilities) {
-        this(level, report, leaseStatus, data, condition, externalAddress, load, capabilities, Optional.empty());
-    }
-
     /** Returns a copy with another node report. */
     public Heartbeat withReport(AgentReport other) {
         return new Heartbeat(level, other, leaseStatus, data, condition, externalAddress, load, capabilities, group);
@@ -81,6 +68,7 @@ public record Heartbeat(
         return new Heartbeat(
                 level,
                 report,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -40,12 +40,6 @@ public record LeaseGrant(
         }
     }
 
-    /** Creates a grant without {@link Timers}. */
-    public LeaseGrant(
-            long term, String shard, long sentNanos, String runId, LeaseTiming timing, List<LeasePeer> peers) {
-        this(term, shard, sentNanos, runId, timing, peers, Optional.empty());
-    }
-
     public LeaseGrant {
         Objects.requireNonNull(shard);
         Objects.requireNonNull(runId);

@@ -1,9 +1,9 @@
 package io.slotkeeper.core.raftlog;
 
-import java.util.Locale;
+import io.slotkeeper.core.map.Labeled;
 
 /** Whether Slotkeeper manages the nodes or only observes them. The names are stored in log records. */
-public enum ManagementMode {
+public enum ManagementMode implements Labeled {
     /** Slotkeeper forms shards, fails them over and repairs nodes. */
     IN_CHARGE,
     /** Redis Cluster manages itself. Slotkeeper publishes the resulting topology and reports what it would do. */
@@ -12,11 +12,6 @@ public enum ManagementMode {
     TAKING_OVER,
     /** The transition from managing to observing: the original settings of the nodes are being restored. */
     HANDING_BACK;
-
-    /** Returns the name used in the APIs, such as {@code taking-over}. */
-    public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
 
     /** Returns the name for use in a sentence, such as {@code taking over}. */
     public String displayName() {

@@ -9,54 +9,57 @@ public final class ProposalSubject {
             case PrimaryElected elected -> shard(elected.election().shard());
             case PrimaryActivated activated -> shard(activated.shard());
             case ElectionAborted aborted -> shard(aborted.shard());
-            case ShardFormed formed -> shard(formed.shard());
-            case ShardReassigned reassigned -> shard(reassigned.shard());
-            case ShardRecovered recovered -> shard(recovered.shard());
-            case ShardRemoved removed -> shard(removed.shard());
+            case LayoutRecord.ShardFormed formed -> shard(formed.shard());
+            case LayoutRecord.ShardReassigned reassigned -> shard(reassigned.shard());
+            case LayoutRecord.ShardRecovered recovered -> shard(recovered.shard());
+            case LayoutRecord.ShardRemoved removed -> shard(removed.shard());
             case GroupChanged changed -> shard(changed.group());
-            case LeaseChanged changed -> lease(changed.shard());
-            case PeersDropped dropped -> lease(dropped.shard());
-            case ReplicasAdmitted admitted -> lease(admitted.shard());
+            case ReplicationRecord.LeaseChanged changed -> lease(changed.shard());
+            case ReplicationRecord.PeersDropped dropped -> lease(dropped.shard());
+            case ReplicationRecord.ReplicasAdmitted admitted -> lease(admitted.shard());
             case CheckpointTaken taken -> inSyncSet(taken.shard());
             case InSyncSetEnded ended -> inSyncSet(ended.shard());
-            case BatchesOpened opened -> batch(opened.operation(), opened.firstBatch());
-            case BatchesClosed closed ->
+            case BatchRecord.BatchesOpened opened -> batch(opened.operation(), opened.firstBatch());
+            case BatchRecord.BatchesClosed closed ->
                 batch(closed.operation(), closed.batches().getFirst());
-            case BatchCopyStarted started -> batch(started.operation(), started.batch());
-            case AtomicMigrationStarted started -> batch(started.operation(), started.batch());
-            case BatchDirectionChanged changed -> batch(changed.operation(), changed.batch());
-            case BatchHandedOver handover -> batch(handover.operation(), handover.batch());
-            case BatchCutOver cutover -> of(cutover.handover());
-            case CopyEndChanged changed -> batch(changed.operation(), changed.batch());
+            case BatchRecord.BatchCopyStarted started -> batch(started.operation(), started.batch());
+            case BatchRecord.AtomicMigrationStarted started -> batch(started.operation(), started.batch());
+            case BatchRecord.BatchDirectionChanged changed -> batch(changed.operation(), changed.batch());
+            case BatchRecord.BatchHandedOver handover -> batch(handover.operation(), handover.batch());
+            case BatchRecord.BatchCutOver cutover -> of(cutover.handover());
+            case BatchRecord.CopyEndChanged changed -> batch(changed.operation(), changed.batch());
             case OperationChanged changed -> "operation " + changed.id();
             case OperationReplanned replanned -> "operation " + replanned.id();
-            case NodeRegistered registered -> "node " + registered.node().id();
-            case NodeDropped dropped -> "node " + dropped.node();
-            case NodeDrained drained -> "drain " + drained.node();
-            case DrainEnded ended -> "drain " + ended.node();
-            case MaintenancePaused paused -> "pause " + paused.shard();
-            case MaintenanceEnded ended -> "pause " + ended.shard();
+            case NodeRecord.NodeRegistered registered ->
+                "node " + registered.node().id();
+            case NodeRecord.NodeDropped dropped -> "node " + dropped.node();
+            case MaintenanceRecord.NodeDrained drained -> "drain " + drained.node();
+            case MaintenanceRecord.DrainEnded ended -> "drain " + ended.node();
+            case MaintenanceRecord.MaintenancePaused paused -> "pause " + paused.shard();
+            case MaintenanceRecord.MaintenanceEnded ended -> "pause " + ended.shard();
             // The remaining records exclude only others of their own type.
-            case BackupReported backup -> "backup " + backup.group() + " " + backup.goodMillis() + " " + backup.code();
-            case DataBoundsChanged changed -> "data bounds " + changed.shard();
-            case DataSetChanged changed -> "data set " + changed.shard();
+            case MaintenanceRecord.BackupReported backup ->
+                "backup " + backup.group() + " " + backup.goodMillis() + " " + backup.code();
+            case ReplicationRecord.DataBoundsChanged changed -> "data bounds " + changed.shard();
+            case ReplicationRecord.DataSetChanged changed -> "data set " + changed.shard();
             case DecisionRecorded event -> "note " + event.shard() + " " + event.code() + " " + event.text();
-            case DownNodesChanged changed -> "down " + changed.shard();
-            case ExternalAddressChanged changed -> "outside " + changed.agent();
-            case NodeRetired retired -> "retired " + retired.node();
+            case NodeRecord.DownNodesChanged changed -> "down " + changed.shard();
+            case NodeRecord.ExternalAddressChanged changed -> "outside " + changed.agent();
+            case NodeRecord.NodeRetired retired -> "retired " + retired.node();
             case OperationThrottled throttled -> "throttle " + throttled.id();
-            case PauseTimeUpdated updated -> "count " + updated.shard();
+            case MaintenanceRecord.PauseTimeUpdated updated -> "count " + updated.shard();
             case PublishTimed timed -> "timing " + timed.shard() + " " + timed.epoch();
-            case ReplicasRequired required -> "replicas " + required.shard();
-            case SentinelTargetChanged changed -> "sentinel " + changed.node().hex();
+            case ReplicationRecord.ReplicasRequired required -> "replicas " + required.shard();
+            case NodeRecord.SentinelTargetChanged changed ->
+                "sentinel " + changed.node().hex();
             case SettingsReplaced replaced -> "settings " + replaced.shard();
             case SlotsSkipped skipped ->
                 "skip " + skipped.operation() + " " + skipped.move().slots();
-            case SlotsTaken taken -> "taken " + taken.shard();
-            case StandbyChanged changed -> "standby " + changed.node();
-            case ClusterInitialized _,
-                    SizeChanged _,
-                    ShardsPlanned _,
+            case LayoutRecord.SlotsTaken taken -> "taken " + taken.shard();
+            case ReplicationRecord.StandbyChanged changed -> "standby " + changed.node();
+            case LayoutRecord.ClusterInitialized _,
+                    LayoutRecord.SizeChanged _,
+                    LayoutRecord.ShardsPlanned _,
                     LeaderNoOp _,
                     OperationStarted _,
                     ManagementModeChanged _,

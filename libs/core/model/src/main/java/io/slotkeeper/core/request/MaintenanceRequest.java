@@ -123,11 +123,6 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
             Objects.requireNonNull(value);
         }
 
-        /** Creates a change that is neither forced nor a dry run. */
-        public Declare(String name, Optional<String> value, boolean keepPasswords) {
-            this(name, value, keepPasswords, false, false);
-        }
-
         /** Omits the value, which may contain a password hash. */
         @Override
         public String toString() {

@@ -16,9 +16,4 @@ public record ManagementRequest(ManagementAction action, boolean dryRun, Optiona
         Objects.requireNonNull(action);
         Objects.requireNonNull(group);
     }
-
-    /** Creates a request that names no group. */
-    public ManagementRequest(ManagementAction action, boolean dryRun) {
-        this(action, dryRun, Optional.empty());
-    }
 }

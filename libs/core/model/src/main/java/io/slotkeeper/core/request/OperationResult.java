@@ -46,20 +46,6 @@ public sealed interface OperationResult extends Result
             Objects.requireNonNull(memory);
         }
 
-        /** Creates the result for any operation but a rebalance by memory. */
-        public Planned(
-                OperationPlan plan,
-                List<Optional<ScanStats>> weights,
-                List<OptionalLong> memoryLeft,
-                List<MoveObstacle> obstacles) {
-            this(plan, weights, memoryLeft, obstacles, Optional.empty());
-        }
-
-        /** Creates a result without obstacles. */
-        public Planned(OperationPlan plan, List<Optional<ScanStats>> weights, List<OptionalLong> memoryLeft) {
-            this(plan, weights, memoryLeft, List.of());
-        }
-
         /** Returns a warning for each target shard that would receive more data than it has memory for. */
         public Map<String, String> memoryWarnings() {
             Map<String, Long> incoming = new TreeMap<>();

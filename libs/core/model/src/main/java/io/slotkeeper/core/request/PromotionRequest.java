@@ -41,14 +41,9 @@ public record PromotionRequest(
         }
     }
 
-    /** Creates a request that names no zone and is not forced. */
-    public PromotionRequest(ElectionKind kind, String shard, Optional<String> to, long timeoutMillis, boolean dryRun) {
-        this(kind, shard, to, timeoutMillis, dryRun, Optional.empty(), false);
-    }
-
-    /** Creates a request that is not a dry run. */
+    /** Creates a request that names no zone, and is neither a dry run nor forced. */
     public PromotionRequest(ElectionKind kind, String shard, Optional<String> to, long timeoutMillis) {
-        this(kind, shard, to, timeoutMillis, false);
+        this(kind, shard, to, timeoutMillis, false, Optional.empty(), false);
     }
 
     static void checkTimeout(long millis) {

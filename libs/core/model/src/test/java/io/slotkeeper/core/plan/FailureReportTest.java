@@ -29,7 +29,7 @@ class FailureReportTest {
                         shard("s2", "5001-9000", node(3, "h1", "a"), node(4, "h3", "a")),
                         shard("s3", "9001-16383", node(5, "h3", "a"), node(6, "h4", ""), node(7, "h1", "a"))),
                 List.of());
-        FailureReport report = FailureReport.of(map, ids(1, 2, 3, 4, 5, 6, 7));
+        FailureReport report = FailureReport.of(map, ids(1, 2, 3, 4, 5, 6, 7), Set.of());
 
         assertThat(report.losses())
                 .extracting(loss -> loss.domain() + " " + loss.name())
@@ -55,7 +55,7 @@ class FailureReportTest {
                         shard("s1", "0-5000", node(1, "h1", "a"), node(2, "h2", "b")),
                         shard("s2", "5001-16383", node(3, "h1", "a"), node(4, "h2", "b"), node(5, "h3", "c"))),
                 List.of());
-        FailureReport report = FailureReport.of(map, ids(1, 3, 5));
+        FailureReport report = FailureReport.of(map, ids(1, 3, 5), Set.of());
 
         assertThat(effects(report, Domain.ZONE, "a")).containsExactly(Effect.LOST, Effect.FAILS_OVER);
         assertThat(effects(report, Domain.ZONE, "b")).containsExactly(Effect.LOSES_REPLICAS, Effect.LOSES_REPLICAS);
@@ -67,7 +67,8 @@ class FailureReportTest {
 
     @Test
     void anEmptyMapHasNoLosses() {
-        assertThat(FailureReport.of(SlotMap.empty(), Set.of()).losses()).isEmpty();
+        assertThat(FailureReport.of(SlotMap.empty(), Set.of(), Set.of()).losses())
+                .isEmpty();
     }
 
     private static Set<NodeId> ids(Integer... numbers) {

@@ -105,7 +105,8 @@ class NodePreferencesTest {
     }
 
     private static Effect effectWith(SlotMap map, InSyncSet set) {
-        return lossOfMain(FailureReport.of(map.withInSyncSets(Map.of("s1", set)), Set.of(id(1), id(2), id(3))))
+        return lossOfMain(
+                        FailureReport.of(map.withInSyncSets(Map.of("s1", set)), Set.of(id(1), id(2), id(3)), Set.of()))
                 .effect();
     }
 

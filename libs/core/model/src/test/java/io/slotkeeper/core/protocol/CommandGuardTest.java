@@ -99,7 +99,16 @@ class CommandGuardTest {
 
     @Test
     void aCommandToReleaseSlotsIsRefusedAfterAPromotionOvertookIt() {
-        AgentCommand promote = new AgentCommand.Promote(SlotSet.all(), 0, "", LeaseTiming.defaults());
+        AgentCommand promote = new AgentCommand.Promote(
+                SlotSet.all(),
+                SlotSet.empty(),
+                0,
+                "",
+                "",
+                LeaseTiming.defaults(),
+                List.of(),
+                List.of(),
+                Optional.empty());
         Guard before = new Guard(1, "s1", 4, NEVER);
         assertThat(check(new AgentCommand.Yield(), before, 0)).isEmpty();
         assertThat(check(promote, before, 0)).isEmpty();

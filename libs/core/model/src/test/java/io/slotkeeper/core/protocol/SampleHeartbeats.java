@@ -36,7 +36,8 @@ public final class SampleHeartbeats {
                         "a2", instance, Optional.empty(), Optional.of(Map.of("app", "12")), Optional.empty())),
                 Optional.of(new ExternalAddressReport("a2", Optional.of(new Address("redis.example", 31_000)))),
                 Optional.of(new NodeLoad("a2", Map.of(NodeLoad.CLIENTS, 3L))),
-                Optional.of(new ServerCapabilities(List.of("VALKEY_CLUSTER", "OF_A_LATER_RELEASE"))));
+                Optional.of(new ServerCapabilities(List.of("VALKEY_CLUSTER", "OF_A_LATER_RELEASE"))),
+                Optional.empty());
     }
 
     public static Heartbeat bare(String instance, long sequence) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.operation.CopyEnd;
 import io.slotkeeper.core.protocol.ReplicationPosition;
+import io.slotkeeper.core.raftlog.BatchRecord.BatchesClosed;
+import io.slotkeeper.core.raftlog.BatchRecord.CopyEndChanged;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.raftlog.NodeRecord.ExternalAddressChanged;
+import io.slotkeeper.core.raftlog.NodeRecord.NodeDropped;
+import io.slotkeeper.core.raftlog.NodeRecord.NodeRegistered;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

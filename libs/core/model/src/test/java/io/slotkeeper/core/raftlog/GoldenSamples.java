@@ -35,6 +35,41 @@ import io.slotkeeper.core.protocol.ShardSettings;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.protocol.TimerTarget;
+import io.slotkeeper.core.raftlog.BatchRecord.AtomicMigrationStarted;
+import io.slotkeeper.core.raftlog.BatchRecord.BatchCopyStarted;
+import io.slotkeeper.core.raftlog.BatchRecord.BatchCutOver;
+import io.slotkeeper.core.raftlog.BatchRecord.BatchDirectionChanged;
+import io.slotkeeper.core.raftlog.BatchRecord.BatchHandedOver;
+import io.slotkeeper.core.raftlog.BatchRecord.BatchesClosed;
+import io.slotkeeper.core.raftlog.BatchRecord.BatchesOpened;
+import io.slotkeeper.core.raftlog.BatchRecord.CopyEndChanged;
+import io.slotkeeper.core.raftlog.LayoutRecord.ClusterInitialized;
+import io.slotkeeper.core.raftlog.LayoutRecord.ShardFormed;
+import io.slotkeeper.core.raftlog.LayoutRecord.ShardReassigned;
+import io.slotkeeper.core.raftlog.LayoutRecord.ShardRecovered;
+import io.slotkeeper.core.raftlog.LayoutRecord.ShardRemoved;
+import io.slotkeeper.core.raftlog.LayoutRecord.ShardsPlanned;
+import io.slotkeeper.core.raftlog.LayoutRecord.SizeChanged;
+import io.slotkeeper.core.raftlog.LayoutRecord.SlotsTaken;
+import io.slotkeeper.core.raftlog.MaintenanceRecord.BackupReported;
+import io.slotkeeper.core.raftlog.MaintenanceRecord.DrainEnded;
+import io.slotkeeper.core.raftlog.MaintenanceRecord.MaintenanceEnded;
+import io.slotkeeper.core.raftlog.MaintenanceRecord.MaintenancePaused;
+import io.slotkeeper.core.raftlog.MaintenanceRecord.NodeDrained;
+import io.slotkeeper.core.raftlog.MaintenanceRecord.PauseTimeUpdated;
+import io.slotkeeper.core.raftlog.NodeRecord.DownNodesChanged;
+import io.slotkeeper.core.raftlog.NodeRecord.ExternalAddressChanged;
+import io.slotkeeper.core.raftlog.NodeRecord.NodeDropped;
+import io.slotkeeper.core.raftlog.NodeRecord.NodeRegistered;
+import io.slotkeeper.core.raftlog.NodeRecord.NodeRetired;
+import io.slotkeeper.core.raftlog.NodeRecord.SentinelTargetChanged;
+import io.slotkeeper.core.raftlog.ReplicationRecord.DataBoundsChanged;
+import io.slotkeeper.core.raftlog.ReplicationRecord.DataSetChanged;
+import io.slotkeeper.core.raftlog.ReplicationRecord.LeaseChanged;
+import io.slotkeeper.core.raftlog.ReplicationRecord.PeersDropped;
+import io.slotkeeper.core.raftlog.ReplicationRecord.ReplicasAdmitted;
+import io.slotkeeper.core.raftlog.ReplicationRecord.ReplicasRequired;
+import io.slotkeeper.core.raftlog.ReplicationRecord.StandbyChanged;
 import io.slotkeeper.core.safety.DataSet;
 import io.slotkeeper.core.safety.StreamOffset;
 import io.slotkeeper.core.slot.SlotSet;
@@ -204,7 +239,8 @@ final class GoldenSamples {
                         "run1",
                         LeaseTiming.defaults(),
                         List.of(slotState),
-                        List.of(new FormerPrimary(id(4), 6))),
+                        List.of(new FormerPrimary(id(4), 6)),
+                        Optional.empty()),
                 new AgentCommand.BumpEpoch(6),
                 new AgentCommand.PauseWrites(2000),
                 new AgentCommand.ResumeWrites(true),
@@ -217,7 +253,7 @@ final class GoldenSamples {
                 new SlotCommand.CloseSlots(SlotSet.parse("7,9-11")),
                 new AgentCommand.Forget(List.of(id(1), id(2))),
                 new AgentCommand.CheckMembers(List.of(id(1), id(2))),
-                new AgentCommand.Release(NodeConfig.DEFAULTS),
+                new AgentCommand.Release(NodeConfig.DEFAULTS, Optional.empty()),
                 new AgentCommand.Report(),
                 new AgentCommand.Dismiss("AGENT_NAME_TAKEN", "Choose another."),
                 new AgentCommand.RequireReplicas(1),

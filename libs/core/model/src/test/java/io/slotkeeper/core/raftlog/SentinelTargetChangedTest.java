@@ -4,6 +4,7 @@ import static io.slotkeeper.core.fixture.Samples.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.raftlog.NodeRecord.SentinelTargetChanged;
 import org.junit.jupiter.api.Test;
 
 class SentinelTargetChangedTest {

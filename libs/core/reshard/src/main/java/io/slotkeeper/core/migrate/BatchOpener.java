@@ -8,7 +8,7 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.raftlog.BatchesOpened;
+import io.slotkeeper.core.raftlog.BatchRecord.BatchesOpened;
 import io.slotkeeper.core.raftlog.SlotsSkipped;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
@@ -28,6 +28,7 @@ final class BatchOpener {
     private final OperationLifecycle lifecycle;
     private final Set<String> warned = new HashSet<>();
     private String waitReason = "";
+
     /** When the operation last had any work other than waiting for a manual migration. */
     private long blockedSinceNanos;
 

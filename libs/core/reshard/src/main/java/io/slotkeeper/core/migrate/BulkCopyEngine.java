@@ -13,9 +13,9 @@ import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
-import io.slotkeeper.core.raftlog.BatchCopyStarted;
-import io.slotkeeper.core.raftlog.BatchCutOver;
-import io.slotkeeper.core.raftlog.BatchHandedOver;
+import io.slotkeeper.core.raftlog.BatchRecord.BatchCopyStarted;
+import io.slotkeeper.core.raftlog.BatchRecord.BatchCutOver;
+import io.slotkeeper.core.raftlog.BatchRecord.BatchHandedOver;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +56,7 @@ final class BulkCopyEngine extends MigrationEngine<BulkCopyEngine.Step> {
      * How long the source's writes may be paused for the remaining keys. The time doubles whenever it was too short.
      */
     private static final long FINISH_MILLIS = 500;
+
     /** The upper limit of that time. It is enough for a big key that changes constantly. */
     private static final long MAX_FINISH_MILLIS = 8_000;
 
@@ -80,8 +81,10 @@ final class BulkCopyEngine extends MigrationEngine<BulkCopyEngine.Step> {
     private long lastSliceNanos;
     private long finishMillis = FINISH_MILLIS;
     private long finishedNanos;
+
     /** The epochs of both shards when the final write pause began. An election since then may have ended that pause. */
     private List<Long> finishedEpochs = List.of();
+
     /** The target's replication position when it had received all keys. */
     private Optional<ReplicationPosition> copyEnd = Optional.empty();
 

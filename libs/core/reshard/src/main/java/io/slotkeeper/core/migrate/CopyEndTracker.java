@@ -9,7 +9,7 @@ import io.slotkeeper.core.protocol.HistoryFork;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
-import io.slotkeeper.core.raftlog.CopyEndChanged;
+import io.slotkeeper.core.raftlog.BatchRecord.CopyEndChanged;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,15 +28,18 @@ final class CopyEndTracker {
     private final long operation;
     private final int batch;
     private final SlotSet slots;
+
     /**
      * The target's shard epoch at the handover. If the log lacks it, the epoch when this leader first saw the batch.
      */
     private final long firstEpoch;
+
     /** The same position under each replication ID that contains it, newest first. */
     private final Deque<ReplicationPosition> positions = new ArrayDeque<>();
 
     private long epoch;
     private int pendingQueries;
+
     /** The run ID of the current primary, once it has confirmed that its history contains the position. */
     private Optional<String> confirmedRunId = Optional.empty();
 

@@ -15,7 +15,7 @@ import io.slotkeeper.core.protocol.OutboundCommand;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
-import io.slotkeeper.core.raftlog.BatchDirectionChanged;
+import io.slotkeeper.core.raftlog.BatchRecord.BatchDirectionChanged;
 import io.slotkeeper.core.safety.Facts;
 import io.slotkeeper.core.safety.Permit;
 import io.slotkeeper.core.slot.SlotSet;
@@ -67,6 +67,7 @@ abstract class MigrationEngine<S extends Enum<S>> {
 
     private final InSyncBarrier purgeBarrier;
     private Optional<ShardSave> targetSave = Optional.empty();
+
     /** The process that has completed {@link #purgeForGood}. */
     private Optional<String> purgedRunId = Optional.empty();
 
@@ -75,11 +76,13 @@ abstract class MigrationEngine<S extends Enum<S>> {
     long retryAtNanos;
     NodeId source;
     NodeId target;
+
     /** What the batch is waiting for, as a clause; empty if nothing blocks it. */
     String waitReason = "";
 
     Optional<MigrationFailure> failure = Optional.empty();
     private final Set<NodeId> notified = new HashSet<>();
+
     /** Whether the last node that was notified did not accept the new owner. */
     private boolean lastRejected;
 

@@ -6,7 +6,7 @@ import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.raftlog.BatchesClosed;
+import io.slotkeeper.core.raftlog.BatchRecord.BatchesClosed;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +34,7 @@ public final class Migrator implements ActiveMigrations {
     private final MigrationOptions options;
     private final OperationLifecycle lifecycle;
     private final Map<Integer, MigrationEngine<?>> engines = new TreeMap<>();
+
     /** The engines of ended batches that still have a pending command. */
     private final List<MigrationEngine<?>> endedEngines = new ArrayList<>();
 

@@ -12,9 +12,9 @@ import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.operation.Shortfall;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.plan.PlanRefusedException;
+import io.slotkeeper.core.raftlog.LayoutRecord.ShardRemoved;
 import io.slotkeeper.core.raftlog.OperationChanged;
 import io.slotkeeper.core.raftlog.OperationReplanned;
-import io.slotkeeper.core.raftlog.ShardRemoved;
 import java.util.Optional;
 import java.util.stream.Stream;
 

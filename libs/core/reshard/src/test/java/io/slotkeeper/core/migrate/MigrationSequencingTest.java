@@ -8,7 +8,7 @@ import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.options.MigrationOptions;
-import io.slotkeeper.core.raftlog.NodeRegistered;
+import io.slotkeeper.core.raftlog.NodeRecord.NodeRegistered;
 import io.slotkeeper.core.raftlog.OperationThrottled;
 import java.util.Optional;
 import java.util.Random;

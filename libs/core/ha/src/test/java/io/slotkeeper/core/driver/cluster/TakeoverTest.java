@@ -17,7 +17,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TakeoverTest {
     /** The shard owns slots 0-99, and other shards own 100-199. */
     private static final AgentCommand.Promote COMMAND = new AgentCommand.Promote(
-            SlotSet.parse("0-99"), SlotSet.parse("100-199"), 0, "", "", LeaseTiming.defaults(), List.of(), List.of());
+            SlotSet.parse("0-99"),
+            SlotSet.parse("100-199"),
+            0,
+            "",
+            "",
+            LeaseTiming.defaults(),
+            List.of(),
+            List.of(),
+            Optional.empty());
 
     @Test
     void onlySlotsThatTheReplicaImportsAreSafeWithoutAClaim() {
@@ -72,7 +80,15 @@ class TakeoverTest {
     void findsSlotsThatTheReplicaAttributesToTheWrongNode(
             String name, String primary, String others, String misattributed, boolean refusesSwitchover) {
         AgentCommand.Promote atOffset = new AgentCommand.Promote(
-                COMMAND.slots(), COMMAND.otherShardsSlots(), 1, "", "", LeaseTiming.defaults(), List.of(), List.of());
+                COMMAND.slots(),
+                COMMAND.otherShardsSlots(),
+                1,
+                "",
+                "",
+                LeaseTiming.defaults(),
+                List.of(),
+                List.of(),
+                Optional.empty());
         List<SlotSet> claims = List.of(slots(primary), slots(others));
         Takeover failover = new Takeover(COMMAND, Optional.of(slots(primary)), SlotSet.empty(), claims);
         Takeover switchover = new Takeover(atOffset, Optional.of(slots(primary)), SlotSet.empty(), claims);
@@ -143,7 +159,8 @@ class TakeoverTest {
                 "",
                 LeaseTiming.defaults(),
                 List.of(change),
-                List.of());
+                List.of(),
+                Optional.empty());
         SlotSet own = slots(primary);
         return new Takeover(
                 command,
