@@ -220,7 +220,7 @@ public final class Coordinator {
                 new Notifications(options.notifications(), consensus::state, control::isLeader, registry);
         onStop(notifications::close);
         KnownSeeds.saveOnJoin(bus, options.dataDir());
-        control.members().follow(bus, self());
+        control.members().follow(bus.membership(), self());
         every(vertx, PRUNE_MEMBERS_MILLIS, this::pruneMembers);
         GroupReconfigurer reconfigurer = new GroupReconfigurer(options.id(), bus, consensus);
         Future<Void> controlStarted = control.start(bus, consensus, publisher);

@@ -147,27 +147,6 @@ public interface ConsensusLog {
     /** Stops participating in the group. Blocks until the files are closed, so do not call it on an event loop. */
     void close();
 
-    /**
-     * Receives the events of the log. Methods are called in log order, from one thread at a time and never on the event
-     * loop. They must not block.
-     */
-    interface Listener {
-        /** Called when a record has been applied. {@code index} is its position in the log. */
-        void applied(long index, SlotMapRecord record, ApplyOutcome outcome);
-
-        /** Called when a snapshot has replaced the state. */
-        void stateReplaced(ClusterState state);
-
-        /**
-         * Called when this coordinator has become the leader. {@link ConsensusLog#state()} contains everything
-         * committed before.
-         */
-        void leadershipGained(long term, ClusterState state);
-
-        /** Called when this coordinator is no longer the leader. {@code leader} is the new leader, if known. */
-        void leadershipLost(Optional<String> leader);
-    }
-
     /** Signals that a proposal was definitely not committed, because this coordinator is not the leader. Retry on the leader. */
     final class NotLeaderException extends RuntimeException {
         NotLeaderException(Optional<String> leader) {

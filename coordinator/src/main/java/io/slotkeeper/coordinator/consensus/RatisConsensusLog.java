@@ -5,6 +5,7 @@ import io.slotkeeper.coordinator.consensus.SlotMapStateMachine.LogClosedExceptio
 import io.slotkeeper.coordinator.consensus.workaround.PauseMonitor;
 import io.slotkeeper.coordinator.consensus.workaround.PeerRequests;
 import io.slotkeeper.core.codec.LaterReleaseException;
+import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
@@ -57,7 +58,7 @@ public final class RatisConsensusLog implements ConsensusLog {
     private volatile Optional<DivisionInfo> divisionInfo = Optional.empty();
 
     private RatisConsensusLog(
-            ConsensusOptions options, DataDirectory directory, Listener listener, ConsensusTuning tuning)
+            ConsensusOptions options, DataDirectory directory, Consumer<ControlEvent> listener, ConsensusTuning tuning)
             throws IOException {
         this.directory = directory;
         this.self = RaftPeerId.valueOf(directory.self().name());
@@ -99,18 +100,21 @@ public final class RatisConsensusLog implements ConsensusLog {
      * Opens or creates the log and starts participating in the group. Returns immediately, and does the work on a
      * dedicated thread.
      *
+     * @param listener receives applied records, replaced states and changes of the leadership. Called in log order, from one thread at a
+     *     time and never on the event loop; must not block
      * @return a future that completes on that thread. Fails with {@link DataDirectoryException} if the data directory
      *     is damaged, locked, inaccessible or owned by another coordinator; with the admission's exception if admission
      *     is refused; and with {@link UncheckedIOException} if the port cannot be bound
      */
-    public static Future<ConsensusLog> start(ConsensusOptions options, Admission admission, Listener listener) {
+    public static Future<ConsensusLog> start(
+            ConsensusOptions options, Admission admission, Consumer<ControlEvent> listener) {
         return Blocking.call(
                 "open-log-" + options.id(), () -> open(options, admission, listener, ConsensusTuning.DEFAULT));
     }
 
     /** Like {@link #start}, but runs on the calling thread. */
     static RatisConsensusLog open(
-            ConsensusOptions options, Admission admission, Listener listener, ConsensusTuning tuning) {
+            ConsensusOptions options, Admission admission, Consumer<ControlEvent> listener, ConsensusTuning tuning) {
         DataDirectory directory = DataDirectory.open(options, admission);
         RatisConsensusLog log = null;
         try {

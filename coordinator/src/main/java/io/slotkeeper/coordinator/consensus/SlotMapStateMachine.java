@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.coordinator.consensus.workaround.OwnVote;
 import io.slotkeeper.core.codec.LaterReleaseException;
+import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.RecordCodec;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -46,7 +48,7 @@ import org.apache.ratis.util.MD5FileUtil;
 final class SlotMapStateMachine extends BaseStateMachine {
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final Watermark watermark;
-    private final ConsensusLog.Listener listener;
+    private final Consumer<ControlEvent> listener;
     private final PendingProposals proposals;
     private final Consumer<List<Voter>> voters;
     private final Object listenerLock = new Object();
@@ -68,7 +70,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
      */
     SlotMapStateMachine(
             Watermark watermark,
-            ConsensusLog.Listener listener,
+            Consumer<ControlEvent> listener,
             PendingProposals proposals,
             Consumer<List<Voter>> voters) {
         this.voters = voters;
@@ -106,7 +108,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
         getLifeCycle().startAndTransition(() -> {
             storage.init(raftStorage);
             if (loadSnapshot()) {
-                listener.stateReplaced(state);
+                listener.accept(new ControlEvent.StateReplaced(state));
             }
         });
     }
@@ -132,7 +134,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
     public void reinitialize() throws IOException {
         if (loadSnapshot()) {
             synchronized (listenerLock) {
-                listener.stateReplaced(state);
+                listener.accept(new ControlEvent.StateReplaced(state));
             }
         }
         if (getLifeCycleState() == LifeCycle.State.PAUSED) {
@@ -201,7 +203,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         watermark.advance(entry.getIndex());
         synchronized (listenerLock) {
-            listener.applied(entry.getIndex(), record, outcome);
+            listener.accept(new ControlEvent.RecordApplied(record, outcome));
         }
         proposals.applied(transaction.getClientRequest(), outcome);
         return CompletableFuture.completedFuture(Message.EMPTY);
@@ -282,7 +284,8 @@ final class SlotMapStateMachine extends BaseStateMachine {
             // The leadership may already be lost again when the first entry of the term is applied.
             leaderTerm.get().ifPresent(term -> {
                 leading = true;
-                listener.leadershipGained(term, state);
+                listener.accept(new ControlEvent.LeadershipGained(
+                        term, state, UUID.randomUUID().toString()));
             });
         }
     }
@@ -292,7 +295,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
         synchronized (listenerLock) {
             if (leading) {
                 leading = false;
-                listener.leadershipLost(leader);
+                listener.accept(new ControlEvent.LeadershipLost());
             }
         }
     }
@@ -306,7 +309,7 @@ final class SlotMapStateMachine extends BaseStateMachine {
             leader = Optional.ofNullable(newLeader).map(GroupMembers::idOf);
             if (leading && !member.getPeerId().equals(newLeader)) {
                 leading = false;
-                listener.leadershipLost(leader);
+                listener.accept(new ControlEvent.LeadershipLost());
             }
         }
     }

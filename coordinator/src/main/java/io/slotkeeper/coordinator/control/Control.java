@@ -17,10 +17,8 @@ import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.DrillPermission;
-import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.OperationChanged;
-import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Request;
@@ -32,7 +30,6 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -89,33 +86,8 @@ public final class Control implements CoordinatorOperations {
     }
 
     /** Returns the listener for the log. It buffers events that arrive before the start. */
-    public ConsensusLog.Listener listener() {
-        return new ConsensusLog.Listener() {
-            @Override
-            public void applied(long index, SlotMapRecord record, ApplyOutcome outcome) {
-                put(new ControlEvent.RecordApplied(record, outcome));
-            }
-
-            @Override
-            public void stateReplaced(ClusterState state) {
-                put(new ControlEvent.StateReplaced(state));
-            }
-
-            @Override
-            public void leadershipGained(long term, ClusterState state) {
-                put(new ControlEvent.LeadershipGained(
-                        term, state, UUID.randomUUID().toString()));
-            }
-
-            @Override
-            public void leadershipLost(Optional<String> leader) {
-                put(new ControlEvent.LeadershipLost());
-            }
-
-            private void put(ControlEvent event) {
-                inbox.put(() -> logEvents.accept(event));
-            }
-        };
+    public Consumer<ControlEvent> listener() {
+        return event -> inbox.put(() -> logEvents.accept(event));
     }
 
     /**
@@ -148,9 +120,9 @@ public final class Control implements CoordinatorOperations {
         diagnoses = new DiagnosisCalls(bus.transport());
         ControlPorts ports = new ControlPorts(id, bus.transport(), inbox, consensus, publisher, next -> state = next);
         verticle = new ControlVerticle(new ControlLoop(options), ports, leaderDrill, metrics, load, members);
-        bus.onLeft(this::memberLeft);
+        bus.membership().onLeft(this::memberLeft);
         ports.others().forEach(peer -> watch(bus, peer));
-        bus.onJoined(member -> {
+        bus.membership().onJoined(member -> {
             if (member.role() == BusMember.Role.COORDINATOR) {
                 watch(bus, member.name());
             }

@@ -218,7 +218,7 @@ public final class CoordinatorGroup implements Admission {
     /** Fails if another running coordinator has the same ID, because two processes with one ID would vote twice. */
     private void requireUniqueId() {
         long deadline = System.nanoTime() + DUPLICATE_ID_TIMEOUT_NANOS;
-        while (bus.members().stream()
+        while (bus.membership().members().stream()
                         .filter(member -> member.role() == BusMember.Role.COORDINATOR
                                 && member.name().equals(id))
                         .count()

@@ -65,7 +65,7 @@ public final class GroupView {
 
     /** Returns the IDs of the coordinators that the membership service knows in the site of the given one, including that one. */
     static List<String> present(ClusterBus bus, String self) {
-        List<BusMember> all = bus.members().stream()
+        List<BusMember> all = bus.membership().members().stream()
                 .filter(member -> member.role() == BusMember.Role.COORDINATOR)
                 .toList();
         Set<String> sites = all.stream()

@@ -39,10 +39,10 @@ public final class KnownSeeds {
     /** Saves the seeds whenever another coordinator joins. The data directory must be open. */
     public static void saveOnJoin(ClusterBus bus, Path dataDir) {
         Path file = dataDir.resolve(FILE);
-        bus.onJoined(member -> {
+        bus.membership().onJoined(member -> {
             if (member.role() == BusMember.Role.COORDINATOR) {
                 try {
-                    Files.write(file, new TreeSet<>(bus.seeds()));
+                    Files.write(file, new TreeSet<>(bus.membership().seeds()));
                 } catch (IOException e) {
                     LOG.warn("{} cannot be written: {}", file, e.getMessage());
                 }

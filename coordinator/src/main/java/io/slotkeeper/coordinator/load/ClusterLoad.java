@@ -77,13 +77,11 @@ public final class ClusterLoad {
         delayMillis = 0;
         countFailovers(history);
         long now = System.currentTimeMillis();
-        long lag = overview.shards().stream()
+        overview.shards().stream()
                 .mapToLong(ShardStatus::maxLagBytes)
+                .filter(lag -> lag >= 0)
                 .max()
-                .orElse(-1);
-        if (lag >= 0) {
-            add(Metric.LAG_BYTES, lag, now);
-        }
+                .ifPresent(lag -> add(Metric.LAG_BYTES, lag, now));
         Predicate<NodeStatus> primary = node -> node.role().equals("primary");
         if (overview.nodes().stream().anyMatch(primary)) {
             long keys = overview.nodes().stream()
@@ -121,14 +119,11 @@ public final class ClusterLoad {
 
     /** Sums a metric over the selected nodes. Returns empty if no agent has reported the metric. */
     private OptionalLong sum(ClusterOverview overview, Predicate<NodeStatus> filter, String metric) {
-        List<Long> values = overview.nodes().stream()
+        return overview.nodes().stream()
                 .filter(filter)
-                .flatMap(node -> of(node.agent()).stream())
-                .flatMap(load -> Optional.ofNullable(load.stats().get(metric)).stream())
-                .toList();
-        return values.isEmpty()
-                ? OptionalLong.empty()
-                : OptionalLong.of(values.stream().mapToLong(Long::longValue).sum());
+                .flatMap(node -> of(node.agent()).map(load -> load.stats().get(metric)).stream())
+                .mapToLong(Long::longValue)
+                .reduce(Long::sum);
     }
 
     /** Returns the load that an agent has reported for its node in the last ten seconds. */

@@ -9,6 +9,7 @@ import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.HistoryEntry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -31,6 +32,8 @@ public final class Notifications implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Notifications.class);
     private static final long POLL_MILLIS = 500;
     private static final long OVERLAP_MILLIS = 15_000;
+    private static final Duration WEBHOOK_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration PROGRAM_TIMEOUT = Duration.ofSeconds(30);
     /** The backoff before each retry. */
     private static final List<Long> BACKOFF_MILLIS = List.of(1_000L, 5_000L, 15_000L, 60_000L);
 
@@ -41,6 +44,16 @@ public final class Notifications implements AutoCloseable {
     private final List<Long> backoffMillis;
     private final List<Delivery> deliveries = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
+
+    /** A destination for notifications. Calls block. */
+    interface Delivery {
+        /**
+         * Makes one attempt to deliver a notification.
+         *
+         * @throws IOException if the delivery failed; the message contains no secret
+         */
+        void deliver(String json) throws IOException, InterruptedException;
+    }
 
     /**
      * Creates the sender without starting it.
@@ -64,8 +77,8 @@ public final class Notifications implements AutoCloseable {
         this.isLeader = isLeader;
         this.registry = registry;
         this.backoffMillis = backoffMillis;
-        options.webhook().map(Webhook::new).ifPresent(deliveries::add);
-        options.command().map(ProgramDelivery::new).ifPresent(deliveries::add);
+        options.webhook().ifPresent(file -> deliveries.add(new Webhook(file, WEBHOOK_TIMEOUT)));
+        options.command().ifPresent(file -> deliveries.add(new ProgramDelivery(file, PROGRAM_TIMEOUT)));
     }
 
     /** Starts one thread for each configured destination. */
@@ -73,10 +86,7 @@ public final class Notifications implements AutoCloseable {
         for (Delivery delivery : deliveries) {
             // Register the counter now: an alert on its increase would miss the first loss otherwise.
             counter("lost");
-            Thread thread = new Thread(() -> run(delivery), "notifications");
-            thread.setDaemon(true);
-            threads.add(thread);
-            thread.start();
+            threads.add(Thread.ofPlatform().daemon().name("notifications").start(() -> run(delivery)));
         }
     }
 

@@ -12,12 +12,7 @@ import java.util.concurrent.TimeUnit;
  * Delivers a notification by running a program. The event is passed on standard input, and never becomes part of a
  * command line.
  */
-record ProgramDelivery(Path file, Duration timeout) implements Delivery {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-    ProgramDelivery(Path file) {
-        this(file, TIMEOUT);
-    }
+record ProgramDelivery(Path file, Duration timeout) implements Notifications.Delivery {
 
     @Override
     public void deliver(String json) throws IOException, InterruptedException {
@@ -27,9 +22,7 @@ record ProgramDelivery(Path file, Duration timeout) implements Delivery {
                 .start();
         try {
             // The write blocks if the event exceeds the pipe's buffer and the program does not read it.
-            Thread writer = new Thread(() -> writeInput(process, json), "notification-input");
-            writer.setDaemon(true);
-            writer.start();
+            Thread.ofPlatform().daemon().name("notification-input").start(() -> writeInput(process, json));
             if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IOException(file + " did not exit within " + timeout.toSeconds() + " s and was killed");
             }

@@ -24,18 +24,13 @@ import java.util.Objects;
  * Delivers a notification by HTTP POST. The URL is read from a file for each delivery. The URL may contain a secret, so
  * messages name only its host. Used by one thread.
  */
-final class Webhook implements Delivery {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+final class Webhook implements Notifications.Delivery {
     private static final int FIRST_FAILURE_STATUS = 300;
 
     private final Path file;
     private final Duration timeout;
     /** The client for the current URL, which is the only key. Its TLS context may depend on the host. */
     private final Map<URI, HttpClient> clients = new HashMap<>();
-
-    Webhook(Path file) {
-        this(file, TIMEOUT);
-    }
 
     Webhook(Path file, Duration timeout) {
         this.file = file;

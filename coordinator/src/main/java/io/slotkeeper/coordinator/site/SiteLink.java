@@ -5,6 +5,9 @@ import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.slotkeeper.coordinator.PeerMessages;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
+import io.slotkeeper.core.codec.BinaryInput;
+import io.slotkeeper.core.codec.BinaryOutput;
+import io.slotkeeper.core.codec.FieldCodec;
 import io.slotkeeper.core.diagnosis.Action;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.raftlog.ClusterState;
@@ -296,5 +299,27 @@ public final class SiteLink implements SiteOperations {
         return promoted.get().sites().generation() > own.generation()
                 ? copy(promoted.get(), true)
                 : refuse("the other site has not been promoted since these coordinators were");
+    }
+
+    /**
+     * What the Raft leader of one site keeps telling the coordinators of the other.
+     *
+     * @param site the zone of the sender's group; empty for the first site
+     * @param sites the sender's view, with the role that its group really has
+     * @param appliedIndex changes whenever the sender's state does
+     * @param copyAgeMillis how long ago a standby last had the other group's current state
+     */
+    private record Beacon(
+            String leader, String site, String clusterId, Sites sites, long appliedIndex, long copyAgeMillis) {
+        byte[] encode() {
+            BinaryOutput out = new BinaryOutput();
+            FieldCodec.write(out, this);
+            return out.toByteArray();
+        }
+
+        /** Ignores trailing bytes, because a later release may append fields. */
+        static Beacon decode(byte[] bytes) {
+            return FieldCodec.read(new BinaryInput(bytes), Beacon.class);
+        }
     }
 }

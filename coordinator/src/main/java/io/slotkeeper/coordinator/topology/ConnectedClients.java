@@ -1,6 +1,5 @@
 package io.slotkeeper.coordinator.topology;
 
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -55,8 +54,7 @@ final class ConnectedClients {
 
     /** Closes all connections. */
     void closeAll() {
-        List<TopologyConnection> all = new ArrayList<>(regularClients);
-        all.addAll(subscribers);
-        all.forEach(TopologyConnection::close);
+        List.copyOf(regularClients).forEach(TopologyConnection::close);
+        subscribers().forEach(TopologyConnection::close);
     }
 }

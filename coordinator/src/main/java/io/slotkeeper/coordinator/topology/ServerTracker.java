@@ -8,14 +8,19 @@ import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Derives from the agents' reports which servers of groups are fit for reads. Not thread-safe. */
+/** Derives from the agents' reports which version the servers run, and which servers of groups are fit for reads. Not thread-safe. */
 final class ServerTracker {
+
+    /** A version that every client supports. */
+    static final String DEFAULT_VERSION = "7.0.0";
     /** Every promotion breaks the replication links briefly. Clients should keep their replicas meanwhile. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -24,6 +29,22 @@ final class ServerTracker {
 
     /** The latest moment at which a process was known to have its group's current data. */
     private record InSync(String runId, long nanos) {}
+
+    /** Returns the oldest server version among the nodes, or the default if none has reported one. */
+    static String oldestVersion(List<NodeStatus> nodes) {
+        return nodes.stream()
+                .flatMap(status -> status.reportedState().stream())
+                .map(ReportedNodeState::serverVersion)
+                .filter(version -> version.matches("\\d{1,4}(\\.\\d{1,4})*"))
+                .min(Comparator.comparing(ServerTracker::numbers, Arrays::compare))
+                .orElse(DEFAULT_VERSION);
+    }
+
+    private static int[] numbers(String version) {
+        return Arrays.stream(version.split("\\.", -1))
+                .mapToInt(Integer::parseInt)
+                .toArray();
+    }
 
     /** Returns the state of each server of a group. */
     Map<NodeId, Server> update(List<NodeStatus> nodes, long nowNanos) {

@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,7 @@ final class TopologyConnection {
     private final NetSocket socket;
     private final ClientSession session;
     private final Supplier<TopologyView> topology;
-    private Runnable commandListener = () -> {};
+    private final Consumer<TopologyConnection> onCommand;
     private final CommandReader reader = new CommandReader();
     private byte[] chunk = EMPTY;
     private int position;
@@ -37,16 +38,17 @@ final class TopologyConnection {
      * Creates the handler without reading from the socket.
      *
      * @param topology supplies the current topology for this client
+     * @param onCommand called after each command
      */
-    TopologyConnection(NetSocket socket, ClientSession session, Supplier<TopologyView> topology) {
+    TopologyConnection(
+            NetSocket socket,
+            ClientSession session,
+            Supplier<TopologyView> topology,
+            Consumer<TopologyConnection> onCommand) {
+        this.onCommand = onCommand;
         this.socket = socket;
         this.session = session;
         this.topology = topology;
-    }
-
-    /** Sets a listener that is called after each command. */
-    void onCommand(Runnable listener) {
-        commandListener = listener;
     }
 
     /** Starts reading and answering commands. */
@@ -102,7 +104,7 @@ final class TopologyConnection {
             waiting = true;
             replies.onSuccess(this::onLateReplies).onFailure(this::fail);
         }
-        commandListener.run();
+        onCommand.accept(this);
         if (session.isEnded()) {
             discardInput();
             socket.end();

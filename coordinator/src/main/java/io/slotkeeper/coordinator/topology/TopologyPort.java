@@ -1,6 +1,5 @@
 package io.slotkeeper.coordinator.topology;
 
-import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.coordinator.api.CoordinatorOperations;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
@@ -60,12 +59,9 @@ public final class TopologyPort {
         if (address.port() == 0) {
             return Future.succeededFuture();
         }
-        return Access.open(vertx, options.accessOf(outside))
-                .compose(access -> AdminAccess.load(vertx, options.apiAccess(), outside)
-                        .compose(admin -> vertx.deployVerticle(
-                                        new TopologyVerticle(address, outside, access, admin, sources))
-                                .onFailure(refused -> admin.close()))
-                        .onFailure(refused -> access.close()))
+        return PortAccess.load(vertx, options, outside)
+                .compose(access -> vertx.deployVerticle(new TopologyVerticle(address, outside, access, sources))
+                        .onFailure(_ -> access.close()))
                 .onSuccess(deployments::add)
                 .<Void>mapEmpty()
                 .recover(failure ->

@@ -1,7 +1,6 @@
 package io.slotkeeper.coordinator.topology;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.coordinator.group.PeerAddresses;
 import io.slotkeeper.coordinator.topology.emulation.ClientSession;
 import io.slotkeeper.coordinator.topology.emulation.CommandTable;
@@ -18,7 +17,6 @@ import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -52,8 +50,7 @@ final class TopologyVerticle extends VerticleBase {
 
     private final Address address;
     private final boolean outside;
-    private final Access access;
-    private final AdminAccess admin;
+    private final PortAccess access;
     private final TopologyPort.Sources sources;
     private final ConnectedClients clients = new ConnectedClients(maxClients());
     private final ServerTracker servers = new ServerTracker();
@@ -62,14 +59,8 @@ final class TopologyVerticle extends VerticleBase {
     private Optional<PeerAddresses> peerAddresses = Optional.empty();
     private NetServer server;
     private SlotMap map = SlotMap.empty();
-    private NodeHealthSummary health = NodeHealthSummary.NONE;
+    private String serverVersion = ServerTracker.DEFAULT_VERSION;
     private GroupHealth groups = GroupHealth.NONE;
-
-    /**
-     * Whether the slot map has ever listed a node as down. It cannot while a coordinator of release 0.2 is in the group,
-     * and only the leader knows the feature level. Until the first such node, the agents' reports are used instead.
-     */
-    private boolean mapListsDownNodes;
 
     /** The view that subscribers have received the events for. */
     private TopologyView announced;
@@ -85,25 +76,28 @@ final class TopologyVerticle extends VerticleBase {
      *
      * @param outside whether the port serves clients that reach nodes at their outside addresses
      */
-    TopologyVerticle(Address address, boolean outside, Access access, AdminAccess admin, TopologyPort.Sources sources) {
+    TopologyVerticle(Address address, boolean outside, PortAccess access, TopologyPort.Sources sources) {
         this.address = address;
         this.outside = outside;
         this.access = access;
-        this.admin = admin;
         this.sources = sources;
     }
 
     @Override
-    public Future<?> start() {
-        commands = CommandTable.parse(resource("commands.txt"));
+    public Future<?> start() throws IOException {
+        try (InputStream in = TopologyVerticle.class.getResourceAsStream("commands.txt")) {
+            commands = CommandTable.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        }
         backend = new CoordinatorBackend(
                 vertx,
                 sources.operations(),
                 sources.publisher()::standing,
                 new Address(sources.advertisedHost(), address.port()),
                 clients);
-        changed(sources.publisher().current(), health);
-        server = vertx.createNetServer(serverOptions()).connectHandler(this::connected);
+        changed(sources.publisher().current());
+        NetServerOptions options = new NetServerOptions().setTcpNoDelay(true).setTcpKeepAlive(true);
+        access.port().secure(options);
+        server = vertx.createNetServer(options).connectHandler(this::connected);
         return server.listen(address.port(), address.host()).onSuccess(listening -> {
             unsubscribe = sources.publisher().addChangeListener(() -> {
                 // Read the map on the publishing thread: a skipped version would lose the events of a failover.
@@ -114,7 +108,7 @@ final class TopologyVerticle extends VerticleBase {
             stopDisconnecting = sources.publisher()
                     .addWithholdListener(() ->
                             context.runOnContext(v -> clients.subscribers().forEach(TopologyConnection::close)));
-            changed(sources.publisher().current(), health);
+            changed(sources.publisher().current());
             if (!outside) {
                 // The outside addresses of the other coordinators are unknown, so only the inside port lists them.
                 peerAddresses = Optional.of(new PeerAddresses(
@@ -133,24 +127,9 @@ final class TopologyVerticle extends VerticleBase {
         });
     }
 
-    private static String resource(String name) {
-        try (InputStream in = TopologyVerticle.class.getResourceAsStream(name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private NetServerOptions serverOptions() {
-        NetServerOptions options = new NetServerOptions();
-        options.setTcpNoDelay(true).setTcpKeepAlive(true);
-        access.secure(options);
-        return options;
-    }
-
     private static int maxClients() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                ? (int) Math.min(MAX_CLIENTS, Math.max(1, system.getMaxFileDescriptorCount() / FILE_DESCRIPTOR_DIVISOR))
+                ? Math.clamp(system.getMaxFileDescriptorCount() / FILE_DESCRIPTOR_DIVISOR, 1, MAX_CLIENTS)
                 : MAX_CLIENTS;
     }
 
@@ -164,10 +143,10 @@ final class TopologyVerticle extends VerticleBase {
                 ++lastClientId,
                 socket.remoteAddress().host(),
                 commands,
-                new PasswordAuthenticator(access, admin, socket.remoteAddress()),
+                access.authenticator(socket.remoteAddress()),
                 backend);
-        TopologyConnection client = new TopologyConnection(socket, session, () -> topologyView(here, socket.isSsl()));
-        client.onCommand(() -> clients.markActive(client));
+        TopologyConnection client =
+                new TopologyConnection(socket, session, () -> topologyView(here, socket.isSsl()), clients::markActive);
         clients.add(client);
         socket.closeHandler(closed -> clients.remove(client));
         socket.exceptionHandler(
@@ -179,14 +158,7 @@ final class TopologyVerticle extends VerticleBase {
     private TopologyView topologyView(Address here, boolean encrypted) {
         List<Address> others = peerAddresses.map(PeerAddresses::addresses).orElse(List.of());
         return new TopologyView(
-                map,
-                mapListsDownNodes || map.isStandalone() ? map.downNodes() : health.down(),
-                health.serverVersion(),
-                here,
-                others,
-                outside,
-                encrypted,
-                map.isStandalone() ? groups : GroupHealth.NONE);
+                map, serverVersion, here, others, outside, encrypted, map.isStandalone() ? groups : GroupHealth.NONE);
     }
 
     // --- topology state ------------------------------------------------------------------------------------------
@@ -204,7 +176,8 @@ final class TopologyVerticle extends VerticleBase {
                         servers.update(overview.nodes(), System.nanoTime()),
                         sources.operations().voterCount(),
                         sources.publisher().hasLeaderContact());
-                changed(map, NodeHealthSummary.of(overview));
+                serverVersion = ServerTracker.oldestVersion(overview.nodes());
+                changed(map);
             });
         }
         return refreshing;
@@ -217,15 +190,13 @@ final class TopologyVerticle extends VerticleBase {
     }
 
     private void mapChanged(SlotMap next) {
-        changed(next, health);
+        changed(next);
         refreshGroups();
     }
 
-    private void changed(SlotMap nextMap, NodeHealthSummary next) {
+    private void changed(SlotMap nextMap) {
         TopologyView before = announced;
         map = nextMap;
-        health = next;
-        mapListsDownNodes |= !map.downNodes().isEmpty();
         announced = topologyView(address, false);
         List<TopologyConnection> subscribers = clients.subscribers();
         if (!subscribers.isEmpty()) {
@@ -241,7 +212,6 @@ final class TopologyVerticle extends VerticleBase {
         peerAddresses.ifPresent(PeerAddresses::stop);
         clients.closeAll();
         access.close();
-        admin.close();
         return server.close();
     }
 }

@@ -9,6 +9,7 @@ import io.slotkeeper.coordinator.api.FakeOperations;
 import io.slotkeeper.coordinator.api.RunningApi;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
+import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.plan.ClusterSettings;
@@ -45,7 +46,7 @@ class LiveProgressTest {
     void follow() {
         log.form(1);
         log.rebalance();
-        follower.listener().stateReplaced(log.state());
+        follower.listener().accept(new ControlEvent.StateReplaced(log.state()));
         RunningApi.await(follower.start(new LocalBus(vertx, transport), log, publisher));
         Awaitility.await().until(() -> follower.state().operations().current().isPresent());
     }

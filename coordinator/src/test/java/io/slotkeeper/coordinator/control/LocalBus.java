@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.ClusterBus;
+import io.slotkeeper.bus.MemberRegistry;
 import io.slotkeeper.bus.connection.MessageTransport;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -10,7 +11,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** A cluster bus without any other members. */
-record LocalBus(Vertx vertx, MessageTransport transport) implements ClusterBus {
+record LocalBus(Vertx vertx, MessageTransport transport) implements ClusterBus, MemberRegistry {
+
+    @Override
+    public MemberRegistry membership() {
+        return this;
+    }
+
     @Override
     public Vertx controlVertx() {
         return vertx;

@@ -8,6 +8,7 @@ import io.slotkeeper.coordinator.api.FakeOperations;
 import io.slotkeeper.coordinator.api.RunningApi;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
+import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.DrillPermission;
@@ -55,7 +56,7 @@ class ReplayTest {
         log.form(1);
         log.switchOver();
         long before = log.state().map().version();
-        control.listener().leadershipGained(2, log.state());
+        control.listener().accept(new ControlEvent.LeadershipGained(2, log.state(), "test"));
         RunningApi.await(control.start(new LocalBus(vertx, new ConnectionManager(vertx).transport()), log, publisher));
 
         log.switchOver();
@@ -77,7 +78,7 @@ class ReplayTest {
         control.onOperationEnded(operation -> ended.add(operation.id()));
         log.form(1);
         log.end(log.rebalance());
-        control.listener().leadershipGained(2, log.state());
+        control.listener().accept(new ControlEvent.LeadershipGained(2, log.state(), "test"));
         RunningApi.await(control.start(new LocalBus(vertx, new ConnectionManager(vertx).transport()), log, publisher));
 
         log.end(log.rebalance());
@@ -89,7 +90,6 @@ class ReplayTest {
     /** A log that is always the leader. It applies the test's records immediately, and only collects proposals. */
     private final class LeadingLog extends FakeOperations implements SingleMemberLog {
         private final List<SlotMapRecord> proposals = new CopyOnWriteArrayList<>();
-        private long index;
 
         LeadingLog() {
             super(new SlotMapPublisher(vertx.eventBus(), true, () -> false, metrics, (version, micros) -> {}));
@@ -102,7 +102,7 @@ class ReplayTest {
         @Override
         public synchronized ApplyOutcome apply(SlotMapRecord record) {
             ApplyOutcome outcome = super.apply(record);
-            control.listener().applied(++index, record, outcome);
+            control.listener().accept(new ControlEvent.RecordApplied(record, outcome));
             return outcome;
         }
 

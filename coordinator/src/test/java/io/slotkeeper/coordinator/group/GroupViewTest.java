@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.slotkeeper.bus.ClusterBus;
+import io.slotkeeper.bus.MemberRegistry;
 import io.slotkeeper.bus.connection.ConnectionManager;
 import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
@@ -35,7 +36,15 @@ class GroupViewTest {
         MessageTransport transport = new ConnectionManager(vertx).transport();
         GroupView view = new GroupView(VOTERS);
         view.start(
-                stub(ClusterBus.class, Map.of("vertx", vertx, "transport", transport, "members", List.of())),
+                stub(
+                        ClusterBus.class,
+                        Map.of(
+                                "vertx",
+                                vertx,
+                                "transport",
+                                transport,
+                                "membership",
+                                stub(MemberRegistry.class, Map.of("members", List.of())))),
                 stub(ConsensusLog.class, Map.of("self", VOTERS.get(0), "voters", VOTERS)),
                 8080);
         assertThat(view.missingCoordinators()).isPresent();

@@ -16,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -124,7 +125,7 @@ class NotificationsTest {
                 directory.resolve("url"),
                 "http://ops:s3cret%40+:x@127.0.0.1:" + server.getAddress().getPort() + "/in?to=a@b");
 
-        assertThatThrownBy(() -> new Webhook(file).deliver("{}"))
+        assertThatThrownBy(() -> new Webhook(file, Duration.ofSeconds(10)).deliver("{}"))
                 .hasMessage("webhook at 127.0.0.1: the server responded with status 401");
         String login = Base64.getEncoder().encodeToString("ops:s3cret@+:x".getBytes(StandardCharsets.UTF_8));
         assertThat(posted).containsExactly("/in?to=a@b Basic " + login);

@@ -50,7 +50,7 @@ class StalledDeliveryTest {
         });
         server.start();
         try {
-            new Webhook(url("http", server.getAddress().getPort())).deliver("{}");
+            new Webhook(url("http", server.getAddress().getPort()), Duration.ofSeconds(10)).deliver("{}");
         } finally {
             server.stop(0);
         }

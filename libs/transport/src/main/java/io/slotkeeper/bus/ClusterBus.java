@@ -5,7 +5,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
 /** The membership and the control connections of one process. Methods may be called from any thread. */
-public interface ClusterBus extends MemberRegistry {
+public interface ClusterBus {
+
+    MemberRegistry membership();
     /** Returns the main Vert.x instance of the process. */
     Vertx vertx();
 

@@ -1,12 +1,26 @@
 package io.slotkeeper.bus;
 
+import com.hazelcast.cluster.Address;
+import com.hazelcast.config.Config;
+import com.hazelcast.config.SocketInterceptorConfig;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.EndpointQualifier;
+import com.hazelcast.instance.impl.DefaultNodeContext;
+import com.hazelcast.instance.impl.DefaultNodeExtension;
+import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import com.hazelcast.instance.impl.HazelcastInstanceImpl;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.instance.impl.Node;
-import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
+import com.hazelcast.instance.impl.NodeExtension;
+import com.hazelcast.internal.cluster.Joiner;
 import com.hazelcast.internal.metrics.impl.MetricsRegistryImpl;
+import com.hazelcast.internal.networking.InboundHandler;
+import com.hazelcast.internal.server.ServerConnection;
+import com.hazelcast.internal.server.ServerContext;
+import com.hazelcast.internal.server.tcp.PacketDecoder;
+import com.hazelcast.nio.MemberSocketInterceptor;
 import com.hazelcast.spi.impl.executionservice.impl.ExecutionServiceImpl;
+import io.slotkeeper.bus.access.ClusterIdentity;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Optional;
@@ -14,17 +28,38 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
 /**
- * Provides operations that Hazelcast's public API lacks. Only this class, {@link MemberFactory},
- * {@link BackoffJoiner} and {@link JoinVersionCheck} use Hazelcast's internal classes.
+ * Provides operations that Hazelcast's public API lacks. Only this class, {@link BackoffJoiner}
+ * and {@link JoinVersionCheck} use Hazelcast's internal classes.
  */
 final class HazelcastInternals {
     private static final String FUTURE_POLLING_TASK = "CompletableFutureTask{}";
 
     private HazelcastInternals() {}
 
-    /** Returns the internal cluster service, which exposes the steps of a merge. */
-    static ClusterServiceImpl clusterService(HazelcastInstance member) {
-        return node(member).getClusterService();
+    /** Joins an existing cluster or starts a new one. With mutual TLS, a {@link MemberAuthenticator} authenticates the connections. Blocks. */
+    static HazelcastInstance startMember(Config config, Optional<ClusterIdentity> identity) {
+        Optional<MemberSocketInterceptor> authenticator = identity.map(MemberAuthenticator::new);
+        identity.ifPresent(_ -> config.getAdvancedNetworkConfig()
+                .getEndpointConfigs()
+                .get(EndpointQualifier.MEMBER)
+                .setSocketInterceptorConfig(new SocketInterceptorConfig().setEnabled(true)));
+        return HazelcastInstanceFactory.newHazelcastInstance(
+                config, config.getInstanceName(), new DefaultNodeContext() {
+                    @Override
+                    public Joiner createJoiner(Node node) {
+                        return new BackoffJoiner(node);
+                    }
+
+                    @Override
+                    public NodeExtension createNodeExtension(Node node) {
+                        return new Extension(node, authenticator);
+                    }
+                });
+    }
+
+    /** Moves a member into the cluster at an address, with the steps that Hazelcast's merge runs on each member. Blocks. */
+    static void merge(HazelcastInstance member, String address) {
+        node(member).getClusterService().merge(new Address(HostAddress.parse(address)));
     }
 
     /**
@@ -71,5 +106,28 @@ final class HazelcastInternals {
         HazelcastInstanceImpl instance =
                 member instanceof HazelcastInstanceProxy proxy ? proxy.getOriginal() : (HazelcastInstanceImpl) member;
         return instance.node;
+    }
+
+    /** Authenticates connections, and passes their packets through a {@link JoinVersionCheck}. */
+    private static final class Extension extends DefaultNodeExtension {
+        private final Optional<MemberSocketInterceptor> authenticator;
+        private final JoinVersionCheck versionCheck;
+
+        Extension(Node node, Optional<MemberSocketInterceptor> authenticator) {
+            super(node);
+            this.authenticator = authenticator;
+            this.versionCheck = new JoinVersionCheck(node);
+        }
+
+        @Override
+        public MemberSocketInterceptor getSocketInterceptor(EndpointQualifier endpoint) {
+            return authenticator.orElseGet(() -> super.getSocketInterceptor(endpoint));
+        }
+
+        @Override
+        public InboundHandler<?, ?>[] createInboundHandlers(
+                EndpointQualifier endpoint, ServerConnection connection, ServerContext context) {
+            return new InboundHandler<?, ?>[] {new PacketDecoder(connection, versionCheck::dispatch)};
+        }
     }
 }

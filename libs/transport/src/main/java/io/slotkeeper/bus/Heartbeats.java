@@ -42,7 +42,13 @@ public final class Heartbeats {
             HeartbeatReader reader = new HeartbeatReader();
             Consumer<Heartbeat> checked =
                     scope.map(own -> within(own, listener)).orElse(listener);
-            return lenient(message -> checked.accept(reader.read(message)));
+            return message -> {
+                try {
+                    checked.accept(reader.read(message));
+                } catch (MalformedEncodingException e) {
+                    LOG.warn("Ignored a malformed heartbeat: {}", e.getMessage());
+                }
+            };
         });
     }
 
@@ -57,16 +63,6 @@ public final class Heartbeats {
                         heartbeat.report().identity().name(),
                         scope.name(),
                         String.join(", ", new TreeSet<>(scope.groups())));
-            }
-        };
-    }
-
-    private static Consumer<byte[]> lenient(Consumer<byte[]> listener) {
-        return message -> {
-            try {
-                listener.accept(message);
-            } catch (MalformedEncodingException e) {
-                LOG.warn("Ignored a malformed heartbeat: {}", e.getMessage());
             }
         };
     }

@@ -83,4 +83,14 @@ final class HostAddress {
     private static BusException malformed(String hostAndPort, Throwable cause) {
         return new BusException("seed " + hostAndPort + " is not host:port, for example 127.0.0.1:5701", cause);
     }
+
+    /**
+     * Thrown when the cluster bus cannot start with the given options. Retrying does not help until the cause in the
+     * message is fixed.
+     */
+    private static final class BusException extends RuntimeException {
+        BusException(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
 }

@@ -1,6 +1,5 @@
 package io.slotkeeper.bus;
 
-import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
@@ -40,21 +39,15 @@ final class LiteMember {
     /** The last known coordinator addresses. They may differ from the configured seeds if coordinators have moved. */
     private Set<String> discoveredSeeds = Set.of();
 
-    private LiteMember(BusOptions options, MemberWatch membership) {
+    /** Starts the member on a new thread. */
+    LiteMember(BusOptions options, MemberWatch membership) {
         this.options = options;
         this.membership = membership;
         this.name = options.self().name();
-        this.thread = new Thread(this::run, "member-" + name);
-    }
-
-    /** Starts the member on a new thread. */
-    static LiteMember start(BusOptions options, MemberWatch membership) {
-        LiteMember member = new LiteMember(options, membership);
-        membership.onLeft(departed -> LockSupport.unpark(member.thread));
-        membership.onJoined(arrived -> LockSupport.unpark(member.thread));
-        member.thread.setDaemon(true);
-        member.thread.start();
-        return member;
+        this.thread = Thread.ofPlatform().daemon().name("member-" + name).unstarted(this::run);
+        membership.onLeft(_ -> LockSupport.unpark(thread));
+        membership.onJoined(_ -> LockSupport.unpark(thread));
+        thread.start();
     }
 
     /** Leaves the cluster. The future completes when the port has been released. */
@@ -74,7 +67,8 @@ final class LiteMember {
                 } else if (hasNoCoordinator(hazelcast.get())) {
                     Optional<String> seed = seed();
                     if (seed.isPresent()) {
-                        rejoin(hazelcast.get(), seed.get());
+                        HazelcastInternals.merge(hazelcast.get(), seed.get());
+                        waitLogged = false;
                     }
                 } else {
                     discoveredSeeds = membership.seeds();
@@ -95,7 +89,8 @@ final class LiteMember {
     }
 
     private HazelcastInstance join() {
-        HazelcastInstance joined = MemberFactory.start(HazelcastConfiguration.of(options), options.identity());
+        HazelcastInstance joined =
+                HazelcastInternals.startMember(HazelcastConfiguration.of(options), options.identity());
         HazelcastInternals.cancelIdleTasks(joined);
         membership.track(joined);
         waitLogged = false;
@@ -116,10 +111,5 @@ final class LiteMember {
 
     private static boolean hasNoCoordinator(HazelcastInstance hazelcast) {
         return hazelcast.getCluster().getMembers().stream().allMatch(Member::isLiteMember);
-    }
-
-    private void rejoin(HazelcastInstance hazelcast, String seed) {
-        HazelcastInternals.clusterService(hazelcast).merge(new Address(HostAddress.parse(seed)));
-        waitLogged = false;
     }
 }

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * list and gives the local member a new ID, and listeners must not see that as a change. Listeners are called one at a
  * time, on Hazelcast threads.
  */
-final class MemberWatch implements MembershipListener {
+final class MemberWatch implements MemberRegistry, MembershipListener {
     private final List<Consumer<BusMember>> joined = new CopyOnWriteArrayList<>();
     private final List<Consumer<BusMember>> left = new CopyOnWriteArrayList<>();
     private Map<UUID, BusMember> known = new HashMap<>();
@@ -53,17 +53,19 @@ final class MemberWatch implements MembershipListener {
         update();
     }
 
-    /** Adds a listener, and calls it immediately on this thread for each current member. */
-    synchronized void onJoined(Consumer<BusMember> listener) {
+    @Override
+    public synchronized void onJoined(Consumer<BusMember> listener) {
         joined.add(listener);
         known.values().forEach(listener);
     }
 
-    void onLeft(Consumer<BusMember> listener) {
+    @Override
+    public void onLeft(Consumer<BusMember> listener) {
         left.add(listener);
     }
 
-    List<BusMember> members() {
+    @Override
+    public List<BusMember> members() {
         return current().stream().map(MemberWatch::describe).toList();
     }
 
@@ -88,13 +90,16 @@ final class MemberWatch implements MembershipListener {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns the Hazelcast addresses of the coordinators among the members, in the format of seeds. */
-    Set<String> seeds() {
+    @Override
+    public Set<String> seeds() {
         return current().stream()
                 .filter(member -> member.getAttribute(AddressNames.MEMBER_CONNECT_ADDRESS) != null)
-                .map(member -> member.getAddress().getHost() + ":"
-                        + member.getAddress().getPort())
+                .map(MemberWatch::addressOf)
                 .collect(Collectors.toSet());
+    }
+
+    static String addressOf(Member member) {
+        return member.getAddress().getHost() + ":" + member.getAddress().getPort();
     }
 
     private Set<Member> current() {

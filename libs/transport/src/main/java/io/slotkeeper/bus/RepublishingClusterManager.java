@@ -50,11 +50,11 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
         super(member);
     }
 
-    /** Starts a member with a Vert.x node ID. The superclass could start one, but not through {@link MemberFactory}. */
+    /** Starts a member with a Vert.x node ID. The superclass could start one, but not through {@link HazelcastInternals}. */
     static HazelcastInstance startMember(Config config) {
         config.getMemberAttributeConfig()
                 .setAttribute(VERTX_MEMBER, UUID.randomUUID().toString());
-        return MemberFactory.start(config, Optional.empty());
+        return HazelcastInternals.startMember(config, Optional.empty());
     }
 
     @Override

@@ -1,14 +1,19 @@
 package io.slotkeeper.bus;
 
-import com.hazelcast.cluster.Address;
+import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.ClusterState;
+import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
-import io.slotkeeper.bus.connection.ConnectionManager;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.slotkeeper.core.protocol.AddressNames;
+import io.vertx.core.Vertx;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +37,7 @@ final class SplitBrainMerger {
      */
     private static final long SPLIT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final ConnectionManager connections;
+    private final MessageTransport transport;
     private final HazelcastInstance member;
     /** The observed splits, keyed by the address of the coordinator that reports a larger cluster. */
     private final Map<String, Split> splits = new HashMap<>();
@@ -43,23 +48,17 @@ final class SplitBrainMerger {
 
     private record Split(long sinceNanos, long lastNanos) {}
 
-    private SplitBrainMerger(ConnectionManager connections, HazelcastInstance member) {
-        this.connections = connections;
+    /** Starts the merger. May be called from any thread. */
+    SplitBrainMerger(Vertx controlVertx, MessageTransport transport, HazelcastInstance member) {
+        this.transport = transport;
         this.member = member;
-    }
-
-    static SplitBrainMerger start(ConnectionManager connections, HazelcastInstance member) {
-        SplitBrainMerger merger = new SplitBrainMerger(connections, member);
-        connections.vertx().runOnContext(v -> {
-            connections
-                    .transport()
-                    .subscribe(
-                            AddressNames.MEMBERSHIP_SUMMARY,
-                            message -> MembershipSummary.decode(message).ifPresent(merger::onSummary));
-            merger.broadcastTimer = Optional.of(
-                    PeriodicTimer.startAligned(connections.vertx(), BROADCAST_INTERVAL_MILLIS, merger::broadcast));
+        controlVertx.runOnContext(_ -> {
+            transport.subscribe(
+                    AddressNames.MEMBERSHIP_SUMMARY,
+                    message -> MembershipSummary.decode(message).ifPresent(this::onSummary));
+            broadcastTimer =
+                    Optional.of(PeriodicTimer.startAligned(controlVertx, BROADCAST_INTERVAL_MILLIS, this::broadcast));
         });
-        return merger;
     }
 
     /** Stops the merger. May be called from any thread. */
@@ -74,8 +73,7 @@ final class SplitBrainMerger {
         long now = System.nanoTime();
         splits.values().removeIf(each -> now - each.lastNanos() > SPLIT_GRACE_NANOS);
         localSummary()
-                .ifPresent(localSummary ->
-                        connections.transport().send(AddressNames.MEMBERSHIP_SUMMARY, localSummary.encode()));
+                .ifPresent(localSummary -> transport.send(AddressNames.MEMBERSHIP_SUMMARY, localSummary.encode()));
     }
 
     /** Returns the summary of the local cluster, or empty while a merge is in progress. */
@@ -101,15 +99,13 @@ final class SplitBrainMerger {
         if (now - since > SPLIT_GRACE_NANOS) {
             splits.clear();
             joining = true;
-            Thread thread = new Thread(() -> join(other.oldest()), "reunion");
-            thread.setDaemon(true);
-            thread.start();
+            Thread.ofPlatform().daemon().name("reunion").start(() -> join(other.oldest()));
         }
     }
 
     private boolean isMember(String address) {
         return member.getCluster().getMembers().stream()
-                .map(MembershipSummary::addressOf)
+                .map(MemberWatch::addressOf)
                 .anyMatch(address::equals);
     }
 
@@ -120,12 +116,62 @@ final class SplitBrainMerger {
     private void join(String oldest) {
         LOG.info("This coordinator is split from the main membership cluster and is rejoining it at {}.", oldest);
         try {
-            HazelcastInternals.clusterService(member).merge(new Address(HostAddress.parse(oldest)));
+            HazelcastInternals.merge(member, oldest);
         } catch (RuntimeException e) {
             LOG.warn(
                     "This coordinator could not rejoin the main membership cluster and will retry: {}", e.getMessage());
         } finally {
             joining = false;
+        }
+    }
+
+    /**
+     * A summary of the Hazelcast cluster that a coordinator belongs to. Immutable.
+     *
+     * @param coordinators the number of coordinators in that cluster
+     * @param members the total number of members in that cluster
+     * @param oldest the {@code host:port} of the oldest member, which identifies the cluster
+     * @param sender the {@code host:port} of the coordinator that sends the summary
+     */
+    record MembershipSummary(int coordinators, int members, String oldest, String sender) {
+        /** Orders clusters as Hazelcast's own merge does, so that two clusters never try to join each other. */
+        private static final Comparator<MembershipSummary> MERGE_ORDER = Comparator.comparingInt(
+                        MembershipSummary::coordinators)
+                .thenComparingInt(MembershipSummary::members)
+                .thenComparing(MembershipSummary::oldest, Comparator.reverseOrder());
+
+        /** Returns the summary of a cluster, or empty while the local member belongs to none. */
+        static Optional<MembershipSummary> of(Cluster cluster) {
+            Set<Member> all = cluster.getMembers();
+            int coordinators =
+                    (int) all.stream().filter(each -> !each.isLiteMember()).count();
+            return all.stream()
+                    .findFirst()
+                    .map(oldest -> new MembershipSummary(
+                            coordinators,
+                            all.size(),
+                            MemberWatch.addressOf(oldest),
+                            MemberWatch.addressOf(cluster.getLocalMember())));
+        }
+
+        /** Returns whether the members of this cluster must join the other cluster. */
+        boolean shouldMergeInto(MembershipSummary other) {
+            return !oldest.equals(other.oldest) && MERGE_ORDER.compare(this, other) < 0;
+        }
+
+        byte[] encode() {
+            return (coordinators + " " + members + " " + oldest + " " + sender).getBytes(StandardCharsets.UTF_8);
+        }
+
+        /**
+         * Decodes a summary, and ignores extra fields that a later release may add. Returns empty for a malformed message.
+         */
+        static Optional<MembershipSummary> decode(byte[] message) {
+            String[] words = new String(message, StandardCharsets.UTF_8).split(" ", -1);
+            return (words.length >= 4 && words[0].matches("[0-9]{1,9}") && words[1].matches("[0-9]{1,9}"))
+                    ? Optional.of(new MembershipSummary(
+                            Integer.parseInt(words[0]), Integer.parseInt(words[1]), words[2], words[3]))
+                    : Optional.empty();
         }
     }
 }

@@ -3,7 +3,6 @@ package io.slotkeeper.bus;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxBootstrap;
-import io.vertx.core.metrics.MetricsOptions;
 import io.vertx.micrometer.MicrometerMetricsOptions;
 import java.util.concurrent.Executors;
 
@@ -58,10 +57,11 @@ public final class VertxConfiguration {
                 .setClusterPublicHost(host)
                 .setConnectTimeout(1_000)
                 .setReconnectAttempts(0);
+        if (options.registry().isPresent()) {
+            vertx.setMetricsOptions(new MicrometerMetricsOptions()
+                    .setEnabled(true)
+                    .setRegistryName(options.self().name()));
+        }
         return vertx;
-    }
-
-    static MetricsOptions metrics(String name) {
-        return new MicrometerMetricsOptions().setEnabled(true).setRegistryName(name);
     }
 }

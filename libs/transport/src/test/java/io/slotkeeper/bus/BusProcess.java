@@ -40,8 +40,8 @@ public final class BusProcess {
 
     private static void run(ClusterBus bus, BusMember self) {
         print("UP");
-        bus.onJoined(member -> print("JOINED " + member.name()));
-        bus.onLeft(member -> print("LEFT " + member.name()));
+        bus.membership().onJoined(member -> print("JOINED " + member.name()));
+        bus.membership().onLeft(member -> print("LEFT " + member.name()));
         if (self.role() == Role.COORDINATOR) {
             coordinate(bus.vertx(), bus.transport());
         } else {

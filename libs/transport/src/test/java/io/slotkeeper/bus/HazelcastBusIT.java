@@ -134,7 +134,9 @@ class HazelcastBusIT {
                     .until(() -> !joining.isComplete());
             merging.getCluster().changeClusterState(ClusterState.ACTIVE);
             ClusterBus joined = await(joining);
-            assertThat(joined.members()).extracting(BusMember::name).containsExactlyInAnyOrder("c1", "c2");
+            assertThat(joined.membership().members())
+                    .extracting(BusMember::name)
+                    .containsExactlyInAnyOrder("c1", "c2");
             await(joined.close());
         } finally {
             merging.shutdown();
@@ -193,8 +195,9 @@ class HazelcastBusIT {
     private static void awaitMembers(ClusterBus bus, String... names) {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
-                .untilAsserted(() ->
-                        assertThat(bus.members()).extracting(BusMember::name).containsExactlyInAnyOrder(names));
+                .untilAsserted(() -> assertThat(bus.membership().members())
+                        .extracting(BusMember::name)
+                        .containsExactlyInAnyOrder(names));
     }
 
     /** As in Kubernetes, the seeds are host names that resolve to an address other than the member's own. */
@@ -210,7 +213,7 @@ class HazelcastBusIT {
                 Optional.empty(),
                 0,
                 Optional.empty())));
-        assertThat(other.members()).extracting(BusMember::name).containsExactlyInAnyOrder("c1", "c2");
+        assertThat(other.membership().members()).extracting(BusMember::name).containsExactlyInAnyOrder("c1", "c2");
         await(Future.all(other.close(), coordinator.close()));
     }
 
@@ -228,7 +231,9 @@ class HazelcastBusIT {
                 HazelcastConfiguration.of(options("c3", Role.COORDINATOR, FreePorts.reserve(), port)));
         try {
             assertThat(uncertified.getCluster().getMembers()).hasSize(1);
-            assertThat(c1.members()).extracting(BusMember::name).containsExactlyInAnyOrder("c1", "c2", "a1");
+            assertThat(c1.membership().members())
+                    .extracting(BusMember::name)
+                    .containsExactlyInAnyOrder("c1", "c2", "a1");
         } finally {
             uncertified.shutdown();
         }

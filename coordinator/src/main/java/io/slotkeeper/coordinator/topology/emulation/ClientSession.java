@@ -266,8 +266,7 @@ public final class ClientSession {
                 yield ClusterReplies.answer(query, topology);
             }
             case "info" -> plainText(ServerInfo.of(words, mode(topology), topology, backend), topology);
-            case "command" ->
-                CommandReplies.answer(words, topology.map().isStandalone() ? SentinelMode.COMMANDS : commands);
+            case "command" -> (topology.map().isStandalone() ? SentinelMode.COMMANDS : commands).answer(query);
             case "role" -> role(topology);
             case "time" -> words.size() == 1 ? time(backend.now()) : wrongArity(command);
             case "acl" -> query.keyword(1).equals("whoami") ? Reply.text("default") : notANodeError(command);

@@ -1,7 +1,6 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
 import io.slotkeeper.resp.Reply;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -73,8 +72,26 @@ public final class CommandTable {
                 fields.length > FIELDS ? fields[FIELDS] : "");
     }
 
-    Collection<Command> all() {
-        return commands.values();
+    /** Answers {@code COMMAND} and its subcommands. */
+    Reply answer(TopologyCommand query) {
+        List<String> arguments = query.words().stream().skip(2).toList();
+        return switch (query.keyword(1)) {
+            case "" ->
+                new Reply.ArrayReply(
+                        commands.values().stream().map(Command::describe).toList());
+            case "count" -> Reply.number(commands.size());
+            case "list" -> Reply.texts(List.copyOf(commands.keySet()));
+            case "info" ->
+                new Reply.ArrayReply(arguments.stream()
+                        .map(name -> named(name).map(Command::describe).orElse(Reply.NIL))
+                        .toList());
+            case "docs" -> Reply.fields();
+            case "getkeys" ->
+                arguments.isEmpty() ? ClientSession.wrongArity("command|getkeys") : Reply.texts(keysOf(arguments));
+            default ->
+                Reply.error(
+                        "ERR unknown subcommand '" + query.keyword(1) + "'. Try COMMAND COUNT, LIST, INFO or GETKEYS.");
+        };
     }
 
     Optional<Command> named(String name) {

@@ -14,7 +14,8 @@ import java.util.List;
 
 /**
  * Describes primaries, replicas and coordinators with the fields of a Sentinel, in the same order. Fields that describe
- * a Sentinel's own connections and timers have constant values.
+ * a Sentinel's own connections and timers have constant values. Groups have exactly the flags of a Sentinel, in its order. Shards of a cluster keep
+ * the flags of release 0.2.
  */
 final class SentinelFields {
     private static final int ID_BYTES = 20;
@@ -22,25 +23,33 @@ final class SentinelFields {
     private final List<Reply> fields = new ArrayList<>();
 
     /** Starts with the fields that all three kinds have. */
-    private SentinelFields(String name, Address address, String runId, SentinelFlags flags) {
+    private SentinelFields(String name, Address address, String runId, String flags, boolean group) {
         add("name", name).add("ip", address.host()).add("port", address.port());
-        add("runid", runId).add("flags", flags.text());
+        add("runid", runId).add("flags", flags);
         add("link-pending-commands", 0).add("link-refcount", 1);
-        if (flags.failoverInProgress()) {
+        if (flags.contains("failover_in_progress")) {
             add("failover-state", "wait_promotion");
         }
         add("last-ping-sent", 0).add("last-ok-ping-reply", 0).add("last-ping-reply", 0);
-        flags.timers().forEach(timer -> add(timer, 0));
+        if (group && flags.contains("s_down")) {
+            add("s-down-time", 0);
+        }
+        if (group && flags.contains("o_down")) {
+            add("o-down-time", 0);
+        }
         add("down-after-milliseconds", 1000);
     }
 
     static Reply master(Shard shard, TopologyView topology) {
         Node primary = shard.primary();
+        boolean down = topology.isPrimaryDown(shard);
+        String flags =
+                !down ? "master" : shard.isStandalone() ? "s_down,o_down,master,disconnected" : "master,s_down,o_down";
+        if (shard.isStandalone() && TopologyView.isPromoting(shard)) {
+            flags += ",failover_in_progress";
+        }
         return new SentinelFields(
-                        shard.id(),
-                        topology.addressOf(primary),
-                        runId(primary, topology),
-                        SentinelFlags.ofPrimary(shard, topology))
+                        shard.id(), topology.addressOf(primary), runId(primary, topology), flags, shard.isStandalone())
                 .addRole("master")
                 .add("config-epoch", shard.epoch())
                 .add("num-slaves", shard.replicas().size())
@@ -60,7 +69,8 @@ final class SentinelFields {
                         address.toString(),
                         address,
                         runId(replica, topology),
-                        SentinelFlags.ofReplica(replica, shard, topology))
+                        flagsOf(replica, shard, topology),
+                        shard.isStandalone())
                 .addRole(server.role() == NodeRole.PRIMARY ? "master" : "slave")
                 .add("master-link-down-time", 0)
                 .add("master-link-status", linkUp ? "ok" : "err")
@@ -72,6 +82,14 @@ final class SentinelFields {
                 .toReply();
     }
 
+    /** Clients skip a replica with {@code s_down}. Several of them ignore all other flags, and the link status. */
+    private static String flagsOf(Node replica, Shard shard, TopologyView topology) {
+        if (topology.isDown(replica)) {
+            return shard.isStandalone() ? "s_down,slave,disconnected" : "slave,s_down,disconnected";
+        }
+        return !shard.isStandalone() || topology.isReadable(replica, shard) ? "slave" : "s_down,slave";
+    }
+
     private static String runId(Node node, TopologyView topology) {
         return node.isStandalone()
                 ? topology.groups().of(node).runId()
@@ -80,7 +98,7 @@ final class SentinelFields {
 
     static Reply sentinel(Address address) {
         String id = idOf(address);
-        return new SentinelFields(id, address, id, SentinelFlags.SENTINEL)
+        return new SentinelFields(id, address, id, "sentinel", false)
                 .add("last-hello-message", 0)
                 .add("voted-leader", "?")
                 .add("voted-leader-epoch", 0)

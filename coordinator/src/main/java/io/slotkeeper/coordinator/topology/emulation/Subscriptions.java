@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Tracks the Pub/Sub subscriptions of one client. Not thread-safe. */
 final class Subscriptions {
@@ -41,7 +42,7 @@ final class Subscriptions {
 
     private List<Reply> add(String command, List<String> names) {
         if (names.isEmpty()) {
-            return List.of(Reply.error("ERR wrong number of arguments for '" + command + "' command"));
+            return List.of(ClientSession.wrongArity(command));
         }
         if (count() + names.size() > MAX_SUBSCRIPTIONS) {
             return List.of(Reply.error(
@@ -53,11 +54,7 @@ final class Subscriptions {
         }
         List<Reply> answers = new ArrayList<>();
         for (String name : names) {
-            if (command.equals("subscribe")) {
-                channels.add(name);
-            } else {
-                patterns.add(name);
-            }
+            (command.equals("subscribe") ? channels : patterns).add(name);
             answers.add(confirmed(command, Reply.text(name)));
         }
         return answers;
@@ -88,18 +85,17 @@ final class Subscriptions {
     List<Reply> messagesFor(SentinelEvents.Published event) {
         List<Reply> messages = new ArrayList<>();
         if (channels.contains(event.channel())) {
-            messages.add(new Reply.PushReply(
-                    List.of(Reply.text("message"), Reply.text(event.channel()), Reply.text(event.text()))));
+            messages.add(push("message", event.channel(), event.text()));
         }
-        patterns.forEach(name -> {
-            if (Glob.matches(name, event.channel())) {
-                messages.add(new Reply.PushReply(List.of(
-                        Reply.text("pmessage"),
-                        Reply.text(name),
-                        Reply.text(event.channel()),
-                        Reply.text(event.text()))));
+        for (String pattern : patterns) {
+            if (Glob.matches(pattern, event.channel())) {
+                messages.add(push("pmessage", pattern, event.channel(), event.text()));
             }
-        });
+        }
         return messages;
+    }
+
+    private static Reply push(String... words) {
+        return new Reply.PushReply(Stream.of(words).map(Reply::text).toList());
     }
 }

@@ -2,7 +2,6 @@ package io.slotkeeper.coordinator.topology.emulation;
 
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
-import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
@@ -11,13 +10,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The cluster topology as presented to one client.
  *
  * @param map the slot map
- * @param down the nodes that are known to be down
  * @param serverVersion the oldest server version among the nodes, for example {@code 7.0.15}
  * @param localAddress the address at which the client has connected to this coordinator
  * @param otherCoordinators the topology addresses of the other coordinators, sorted by coordinator ID
@@ -27,7 +24,7 @@ import java.util.Set;
  */
 public record TopologyView(
         SlotMap map,
-        Set<NodeId> down,
+
         String serverVersion,
         Address localAddress,
         List<Address> otherCoordinators,
@@ -38,20 +35,7 @@ public record TopologyView(
         Objects.requireNonNull(map);
         Objects.requireNonNull(serverVersion);
         Objects.requireNonNull(localAddress);
-        down = Set.copyOf(down);
         otherCoordinators = List.copyOf(otherCoordinators);
-    }
-
-    /** Creates the view of a cluster. */
-    public TopologyView(
-            SlotMap map,
-            Set<NodeId> down,
-            String serverVersion,
-            Address localAddress,
-            List<Address> otherCoordinators,
-            boolean outside,
-            boolean encrypted) {
-        this(map, down, serverVersion, localAddress, otherCoordinators, outside, encrypted, GroupHealth.NONE);
     }
 
     /** Returns the shards that Sentinel clients see. A group appears once it accepts writes. */
@@ -81,13 +65,17 @@ public record TopologyView(
     }
 
     boolean isDown(Node node) {
-        return down.contains(node.id());
+        return map.downNodes().contains(node.id());
     }
 
     boolean isPrimaryDown(Shard shard) {
         return isDown(shard.primary())
                 || shard.state() == ShardState.LOST
                 || (shard.isStandalone() && shard.state() == ShardState.FAILING_OVER);
+    }
+
+    static boolean isPromoting(Shard shard) {
+        return shard.state() == ShardState.FAILING_OVER || shard.state() == ShardState.SWITCHING_OVER;
     }
 
     /** Returns whether clients may read from a replica of a group. Stale data is the newest while the primary is down. */

@@ -48,7 +48,7 @@ public final class Access {
             return Future.succeededFuture(access);
         }
         return vertx.executeBlocking(() -> {
-                    access.loadedTimes = access.modificationTimes();
+                    access.loadedTimes = modificationTimes(access.files());
                     access.read();
                     return access;
                 })
@@ -63,9 +63,10 @@ public final class Access {
         return files;
     }
 
-    private List<FileTime> modificationTimes() throws IOException {
+    /** Returns the modification times of files, and of the files in directories. */
+    static List<FileTime> modificationTimes(List<Path> files) throws IOException {
         List<FileTime> modificationTimes = new ArrayList<>();
-        for (Path file : files()) {
+        for (Path file : files) {
             modificationTimes.add(Files.getLastModifiedTime(file));
             if (Files.isDirectory(file)) {
                 for (Path inside : AccessPasswords.files(file)) {
@@ -97,7 +98,7 @@ public final class Access {
 
     private void reloadIfChanged() {
         vertx.executeBlocking(() -> {
-                    List<FileTime> now = modificationTimes();
+                    List<FileTime> now = modificationTimes(files());
                     if (!now.equals(loadedTimes)) {
                         read();
                         loadedTimes = now;

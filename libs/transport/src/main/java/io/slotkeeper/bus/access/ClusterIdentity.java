@@ -12,15 +12,12 @@ import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +63,7 @@ public final class ClusterIdentity implements AutoCloseable {
     private ClusterIdentity(ClusterFiles files, ClusterRole role) throws IOException, GeneralSecurityException {
         this.files = files;
         this.role = role;
-        this.loadedTimes = modificationTimes();
+        this.loadedTimes = Access.modificationTimes(files.all());
         PemPair pair = read();
         this.own = new ReloadableKeyManager(pair.keys());
         this.scope = ClusterRole.scopeOf(pair.chain().get(0));
@@ -87,14 +84,6 @@ public final class ClusterIdentity implements AutoCloseable {
         } catch (GeneralSecurityException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-    }
-
-    private List<FileTime> modificationTimes() throws IOException {
-        List<FileTime> modificationTimes = new ArrayList<>();
-        for (Path file : files.all()) {
-            modificationTimes.add(Files.getLastModifiedTime(file));
-        }
-        return modificationTimes;
     }
 
     /**
@@ -122,23 +111,19 @@ public final class ClusterIdentity implements AutoCloseable {
 
     /** Starts reloading the files when they change, until this identity is closed. */
     public void watch() {
-        Thread thread = new Thread(
-                () -> {
-                    while (!closed) {
-                        reloadIfChanged();
-                        // Poll, because mounted Secrets change through symbolic links, which not every platform's file
-                        // watcher reports.
-                        LockSupport.parkNanos(RELOAD_INTERVAL_NANOS);
-                    }
-                },
-                "certificates");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name("certificates").start(() -> {
+            while (!closed) {
+                reloadIfChanged();
+                // Poll, because mounted Secrets change through symbolic links, which not every platform's file watcher
+                // reports.
+                LockSupport.parkNanos(RELOAD_INTERVAL_NANOS);
+            }
+        });
     }
 
     private void reloadIfChanged() {
         try {
-            List<FileTime> now = modificationTimes();
+            List<FileTime> now = Access.modificationTimes(files.all());
             if (!now.equals(loadedTimes)) {
                 PemPair pair = read();
                 own.replace(pair.keys());

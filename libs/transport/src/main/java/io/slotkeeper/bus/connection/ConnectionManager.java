@@ -10,8 +10,6 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -23,12 +21,6 @@ import javax.net.ssl.SSLException;
  * incoming connections.
  */
 public final class ConnectionManager {
-    private static final long DIAL_MILLIS = 100;
-    /**
-     * The dial interval while all known coordinators are connected. It bounds the delay until a new coordinator is
-     * connected.
-     */
-    private static final long IDLE_DIAL_MILLIS = 2 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
 
     /**
      * The idle timeout of an incoming connection, half a minute. An agent that was paused can then keep using its
@@ -47,7 +39,7 @@ public final class ConnectionManager {
     private final MessageRouter router;
     private Optional<NetServer> server = Optional.empty();
     private Optional<Dialer> dialer = Optional.empty();
-    private final List<PeriodicTimer> timers = new ArrayList<>();
+    private PeriodicTimer ticks;
 
     /** Creates a manager without mutual TLS, which trusts every process that connects. */
     public ConnectionManager(Vertx vertx) {
@@ -66,7 +58,7 @@ public final class ConnectionManager {
         this.context = vertx.getOrCreateContext();
         this.router = new MessageRouter(context, processId);
         context.runOnContext(
-                v -> timers.add(PeriodicTimer.startAligned(vertx, PeriodicTimer.IDLE_INTERVAL_MILLIS, router::tick)));
+                _ -> ticks = PeriodicTimer.startAligned(vertx, PeriodicTimer.IDLE_INTERVAL_MILLIS, router::tick));
     }
 
     /**
@@ -132,16 +124,7 @@ public final class ConnectionManager {
      * @param coordinators supplies the currently known addresses; called on the event loop up to ten times per second
      */
     public void dial(Supplier<Set<SocketAddress>> coordinators) {
-        context.runOnContext(v -> {
-            dialer = Optional.of(new Dialer(vertx, identity, router, processId, coordinators));
-            dialer.ifPresent(this::keepDialling);
-        });
-    }
-
-    private void keepDialling(Dialer activeDialer) {
-        activeDialer.tick();
-        timers.add(PeriodicTimer.start(
-                vertx, () -> activeDialer.isFullyConnected() ? IDLE_DIAL_MILLIS : DIAL_MILLIS, activeDialer::tick));
+        context.runOnContext(_ -> dialer = Optional.of(new Dialer(vertx, identity, router, processId, coordinators)));
     }
 
     /**
@@ -151,7 +134,7 @@ public final class ConnectionManager {
     public Future<Void> close() {
         Promise<Void> done = Promise.promise();
         context.runOnContext(v -> {
-            timers.forEach(PeriodicTimer::stop);
+            ticks.stop();
             dialer.ifPresent(Dialer::stop);
             router.close();
             server.map(NetServer::close).orElse(Future.succeededFuture()).onComplete(done);

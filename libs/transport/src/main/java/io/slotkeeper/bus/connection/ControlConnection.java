@@ -1,6 +1,7 @@
 package io.slotkeeper.bus.connection;
 
 import io.slotkeeper.bus.connection.ControlFrame.Kind;
+import io.slotkeeper.bus.connection.MessageRouter.MessageHandler;
 import io.slotkeeper.core.protocol.AgentScope;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +29,7 @@ final class ControlConnection {
     private final int idleTimeoutTicks;
     private final Set<String> servedAddresses = new HashSet<>();
     private final Map<Long, Promise<byte[]>> pendingRequests = new HashMap<>();
+    private final Map<Long, MessageHandler> seriesHandlers = new HashMap<>();
     private String processId = "";
     private int silentTicks;
     /**
@@ -61,8 +64,9 @@ final class ControlConnection {
         return processId;
     }
 
-    Optional<AgentScope> scope() {
-        return permissions.scope();
+    /** Returns the handler of one incoming {@link Series}, which lasts as long as this connection. */
+    MessageHandler handlerOf(long series, Function<Optional<AgentScope>, MessageHandler> factory) {
+        return seriesHandlers.computeIfAbsent(series, _ -> factory.apply(permissions.scope()));
     }
 
     void onGreeting(String id) {

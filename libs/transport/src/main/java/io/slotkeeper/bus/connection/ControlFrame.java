@@ -20,31 +20,14 @@ import java.nio.charset.StandardCharsets;
  * ALIVE      keepalive
  * </pre>
  */
-final class ControlFrame {
+@SuppressWarnings("ArrayRecordComponent") // Frames are never compared, and their bodies are not copied.
+record ControlFrame(Kind kind, long number, String address, byte[] body) {
     /** The wire format version. It changes whenever the previous release could not read the frames. */
     static final byte[] FORMAT = {1};
 
     private static final byte[] EMPTY = {};
     /** The encoded keepalive frame. */
     static final byte[] ALIVE = withoutBody(Kind.ALIVE, "").encode();
-
-    private final Kind kind;
-    private final long number;
-    private final String address;
-    private final byte[] body;
-
-    /**
-     * Creates a frame.
-     *
-     * @param number the request ID or the series ID; otherwise 0
-     * @param address the destination address; may be empty
-     */
-    ControlFrame(Kind kind, long number, String address, byte[] body) {
-        this.kind = kind;
-        this.number = number;
-        this.address = address;
-        this.body = body;
-    }
 
     /** The frame kinds. They are sent by name, so they must never be renamed. */
     enum Kind {
@@ -73,23 +56,6 @@ final class ControlFrame {
 
     static ControlFrame failure(long number, String text) {
         return reply(Kind.FAILURE, number, text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    Kind kind() {
-        return kind;
-    }
-
-    long number() {
-        return number;
-    }
-
-    String address() {
-        return address;
-    }
-
-    /** Returns the body, which the caller must not modify. */
-    byte[] body() {
-        return body;
     }
 
     /** Returns the error message of a {@link Kind#FAILURE}. */

@@ -24,6 +24,14 @@ import org.slf4j.LoggerFactory;
  */
 final class Dialer {
     private static final Logger LOG = LoggerFactory.getLogger(Dialer.class);
+
+    private static final long DIAL_MILLIS = 100;
+    /**
+     * The dial interval while all known coordinators are connected. It bounds the delay until a new coordinator is
+     * connected.
+     */
+    private static final long IDLE_DIAL_MILLIS = 2 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
+
     private static final int CONNECT_TIMEOUT_MILLIS = 500;
     private static final long REDIAL_MILLIS = 100;
     /**
@@ -52,6 +60,7 @@ final class Dialer {
     private final MessageRouter router;
     private final Supplier<Set<SocketAddress>> coordinators;
     private final NetClient client;
+    private final PeriodicTimer timer;
     private final Map<SocketAddress, Attempt> attempts = new HashMap<>();
     /** The IDs of the processes that need no further connection. */
     private final Set<String> connectedProcesses = new HashSet<>();
@@ -76,7 +85,7 @@ final class Dialer {
     }
 
     /**
-     * Creates a dialer. It connects only when {@link #tick} is called.
+     * Starts dialing.
      *
      * @param identity the certificates for mutual TLS
      * @param processId the ID of this process
@@ -97,20 +106,18 @@ final class Dialer {
         this.client = vertx.createNetClient(
                 identity.map(own -> own.secure(plain, ClusterRole.COORDINATOR)).orElse(plain));
         connectedProcesses.add(processId);
+        tick();
+        timer = PeriodicTimer.start(vertx, () -> allConnected ? IDLE_DIAL_MILLIS : DIAL_MILLIS, this::tick);
     }
 
     /** Stops opening connections. */
     void stop() {
         stopped = true;
+        timer.stop();
     }
 
-    /** Returns whether every address that was known at the last tick is connected. */
-    boolean isFullyConnected() {
-        return allConnected;
-    }
-
-    /** Connects to every coordinator that has no connection. Must be called periodically. */
-    void tick() {
+    /** Connects to every coordinator that has no connection. */
+    private void tick() {
         if (stopped) {
             return;
         }
@@ -201,7 +208,7 @@ final class Dialer {
             connectedProcesses.remove(attempt.processId);
             attempt.processId = "";
             // Reconnect after a delay, because the coordinator may be closing every connection that it accepts.
-            vertx.setTimer(REDIAL_MILLIS, timer -> tick());
+            vertx.setTimer(REDIAL_MILLIS, _ -> tick());
         }
     }
 }

@@ -46,7 +46,9 @@ final class MessageRouter implements MessageTransport {
     private final Map<String, List<ControlConnection>> routes = new HashMap<>();
 
     private final Map<String, Watcher> watchers = new HashMap<>();
-    private final IncomingSeries incoming = new IncomingSeries();
+    /** Creates the handler for each series and connection, by address. */
+    private final Map<String, Function<Optional<AgentScope>, MessageHandler>> seriesHandlers = new HashMap<>();
+
     private final AtomicLong lastSeriesId = new AtomicLong();
     private long lastRequestId;
     /** The event loop thread of the context; null until the context has first run. */
@@ -76,8 +78,8 @@ final class MessageRouter implements MessageTransport {
     public void subscribeSeries(String address, Function<Optional<AgentScope>, Consumer<byte[]>> listeners) {
         Context callerContext = callerContext();
         onContext(() ->
-                incoming.subscribe(address, scope -> MessageHandler.ofListener(callerContext, listeners.apply(scope))));
-        subscribe(IncomingSeries.deltaMarker(address), nothing -> {});
+                seriesHandlers.put(address, scope -> MessageHandler.ofListener(callerContext, listeners.apply(scope))));
+        subscribe(Series.deltaMarker(address), nothing -> {});
         subscribe(address, listeners.apply(Optional.empty()));
     }
 
@@ -138,7 +140,7 @@ final class MessageRouter implements MessageTransport {
         });
     }
 
-    private void deliverLocally(String address, Supplier<byte[]> message) {
+    void deliverLocally(String address, Supplier<byte[]> message) {
         MessageHandler local = handlers.get(address);
         if (local != null) {
             local.deliver(message.get());
@@ -147,26 +149,7 @@ final class MessageRouter implements MessageTransport {
 
     @Override
     public Series series(String address) {
-
-        OutgoingSeries outgoing = new OutgoingSeries(address, lastSeriesId.incrementAndGet());
-        return new Series() {
-            @Override
-            public void send(byte[] full) {
-                write(Optional.empty(), () -> full);
-            }
-
-            @Override
-            public void sendDelta(byte[] delta, Supplier<byte[]> full) {
-                write(Optional.of(delta), full);
-            }
-
-            private void write(Optional<byte[]> delta, Supplier<byte[]> full) {
-                onContext(() -> {
-                    deliverLocally(address, full);
-                    outgoing.write(connectionsTo(address), delta, full);
-                });
-            }
-        };
+        return new Series(this, address, lastSeriesId.incrementAndGet());
     }
 
     @Override
@@ -203,11 +186,11 @@ final class MessageRouter implements MessageTransport {
      * the address earlier may have died without closing its connection.
      */
     private Optional<ControlConnection> selectConnection(String address) {
-        List<ControlConnection> all = List.copyOf(connectionsTo(address));
+        List<ControlConnection> all = List.copyOf(connectionsTo(address)).reversed();
         return all.stream()
                 .filter(connection -> !connection.isSilent())
-                .reduce((one, later) -> later)
-                .or(() -> all.stream().reduce((one, later) -> later));
+                .findFirst()
+                .or(() -> all.stream().findFirst());
     }
 
     private Future<byte[]> withTimeout(Future<byte[]> answer, long timeoutMillis) {
@@ -219,7 +202,7 @@ final class MessageRouter implements MessageTransport {
     }
 
     /** Returns one connection to each process that serves the address. */
-    private Collection<ControlConnection> connectionsTo(String address) {
+    Collection<ControlConnection> connectionsTo(String address) {
         List<ControlConnection> known = routes.getOrDefault(address, List.of());
         if (known.size() < 2) {
             return known;
@@ -305,8 +288,9 @@ final class MessageRouter implements MessageTransport {
             }
             case MESSAGE -> {
                 MessageHandler local = handlers.get(frame.address());
+                var ofSeries = frame.number() == 0 ? null : seriesHandlers.get(frame.address());
                 if (local != null) {
-                    incoming.handlerFor(connection, frame).orElse(local).deliver(frame.body());
+                    (ofSeries == null ? local : connection.handlerOf(frame.number(), ofSeries)).deliver(frame.body());
                 }
             }
             case QUESTION -> question(connection, frame);
@@ -343,7 +327,6 @@ final class MessageRouter implements MessageTransport {
 
     private void onDisconnected(ControlConnection connection) {
         connections.remove(connection);
-        incoming.onClosed(connection);
         connection.servedAddresses().forEach(address -> removeRoute(address, connection));
         connection.onClosed();
     }
@@ -367,11 +350,30 @@ final class MessageRouter implements MessageTransport {
      * Runs a task on the router's event loop. If the caller is already on that event loop, even on another context, the
      * task runs immediately: a command must not wait for the end of the current turn.
      */
-    private void onContext(Runnable work) {
+    void onContext(Runnable work) {
         if (context.equals(Vertx.currentContext()) || Thread.currentThread().equals(thread)) {
             work.run();
         } else {
             context.runOnContext(v -> work.run());
+        }
+    }
+
+    /** A local handler for one address, and the Vert.x context on which it runs. */
+    record MessageHandler(Context context, Function<byte[], Future<byte[]>> function) {
+        private static final byte[] NO_REPLY = {};
+
+        static MessageHandler ofListener(Context context, Consumer<byte[]> listener) {
+            return new MessageHandler(context, message -> {
+                listener.accept(message);
+                return Future.succeededFuture(NO_REPLY);
+            });
+        }
+
+        /** Delivers a one-way message. No reply is expected, so the caller's context is not woken again. */
+        void deliver(byte[] message) {
+            context.runOnContext(v -> Future.succeededFuture(message)
+                    .compose(function)
+                    .onFailure(e -> LOG.error("A message handler failed", e)));
         }
     }
 }
