@@ -36,7 +36,6 @@ import io.slotkeeper.coordinator.publish.CurrencyCheck;
 import io.slotkeeper.coordinator.publish.LeaderlessWatch;
 import io.slotkeeper.coordinator.publish.RedisChannel;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
-import io.slotkeeper.coordinator.publish.VoterLogs;
 import io.slotkeeper.coordinator.site.SiteLink;
 import io.slotkeeper.coordinator.site.StandbyMetrics;
 import io.slotkeeper.coordinator.topology.TopologyPort;
@@ -211,13 +210,13 @@ public final class Coordinator {
         CoordinatorMetrics metrics = new CoordinatorMetrics(registry);
         SlotMapPublisher publisher = new SlotMapPublisher(
                 vertx.eventBus(), bus.isEventBusShared(), control::isLeader, metrics, control::published);
-        CurrencyCheck currency = VoterLogs.serve(vertx, options.id(), bus.transport(), consensus, publisher);
+        CurrencyCheck currency = CurrencyCheck.serve(vertx, options.id(), bus.transport(), consensus, publisher);
         publisher.addChannel(new RedisChannel(
                 bus.controlVertx(), bus.transport(), publisher::current, control::isLeader, metrics)::published);
         EventBusApi busApi = new EventBusApi(vertx, bus.isEventBusShared(), control, publisher);
         stops.push(control::stop);
-        Notifications notifications =
-                new Notifications(options.notifications(), consensus::state, control::isLeader, registry);
+        Notifications notifications = new Notifications(
+                options.notifications(), consensus::state, control::isLeader, registry, Notifications.BACKOFF_MILLIS);
         onStop(notifications::close);
         KnownSeeds.saveOnJoin(bus, options.dataDir());
         control.members().follow(bus.membership(), self());
@@ -230,9 +229,12 @@ public final class Coordinator {
         // A standby's log proves nothing about the active group's.
         publisher.checkCurrencyWith(() -> currency.isCurrent().map(current -> current && sites.isActive()));
         return controlStarted
-                .onSuccess(started -> onStop(StandbyMetrics.start(vertx, registry, control, sites)))
-                .onSuccess(started -> notifications.start())
-                .onSuccess(started -> onStop(LeaderlessWatch.start(vertx, publisher, control::overview)))
+                .onSuccess(_ -> {
+                    StandbyMetrics standby = new StandbyMetrics(registry);
+                    every(vertx, StandbyMetrics.INTERVAL_MILLIS, () -> standby.sample(control, sites));
+                    notifications.start();
+                    onStop(LeaderlessWatch.start(vertx, publisher, control::overview));
+                })
                 .compose(v -> catchUp(
                         vertx,
                         alone

@@ -6,8 +6,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.coordinator.consensus.ConsensusOptions;
+import io.slotkeeper.coordinator.consensus.DataDirectory;
 import io.slotkeeper.coordinator.consensus.DataDirectoryException;
-import io.slotkeeper.coordinator.consensus.LogBackup;
+import io.slotkeeper.coordinator.consensus.SnapshotFile;
 import io.slotkeeper.core.codec.LaterReleaseException;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.codec.SavedText;
@@ -32,7 +33,7 @@ public final class BackupFile {
     public static long restore(Path file, ConsensusOptions coordinator) {
         ClusterState state = read(file);
         try {
-            LogBackup.restore(coordinator, state);
+            DataDirectory.restore(coordinator, state);
         } catch (DataDirectoryException e) {
             throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
         }
@@ -43,7 +44,7 @@ public final class BackupFile {
         try {
             JsonNode backup = MAPPER.readTree(SavedText.decode(Files.readAllBytes(file)));
             byte[] content = Base64.getDecoder().decode(backup.path("backup").asText());
-            return LogBackup.read(file, content);
+            return SnapshotFile.decode(file, content);
         } catch (JsonProcessingException
                 | IllegalArgumentException
                 | MalformedEncodingException

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slotkeeper.coordinator.group.MissingCoordinators;
+import io.slotkeeper.coordinator.group.GroupView.MissingCoordinators;
 import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.publish.FrameEncoder;

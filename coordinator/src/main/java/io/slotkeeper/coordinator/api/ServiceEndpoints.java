@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.slotkeeper.coordinator.consensus.LogBackup;
+import io.slotkeeper.coordinator.consensus.SnapshotFile;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.MapStanding;
@@ -53,7 +53,7 @@ record ServiceEndpoints(
         return ApiJson.object()
                 .put("cluster", state.clusterId())
                 .put("version", state.map().version())
-                .put("backup", Base64.getEncoder().encodeToString(LogBackup.of(state)));
+                .put("backup", Base64.getEncoder().encodeToString(SnapshotFile.encode(state)));
     }
 
     static void live(RoutingContext ctx) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -88,13 +89,17 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Initializes a directory that no coordinator has used from a state. The result looks like a follower that has installed a snapshot and has
-     * not voted yet.
+     * Creates a coordinator's data directory from a backup. It looks like that of a follower that has installed a snapshot and has not voted
+     * yet. The restored coordinator only observes the nodes at first, because they may have changed since the backup.
+     *
+     * <p>A restored directory belongs to a new group, so that no vote of the old group counts. Restore all coordinators of
+     * a group from the same backup, and only once: the same backup and the same peers always produce the same group name.
      *
      * @throws DataDirectoryException if the directory is not empty, or cannot be written
      */
-    static void create(ConsensusOptions options, String group, ClusterState state) {
-        locked(options, directory -> directory.initializeFrom(group, state)).close();
+    public static void restore(ConsensusOptions options, ClusterState backup) {
+        locked(options, directory -> directory.initializeFrom(backup.asRestoredFromBackup()))
+                .close();
     }
 
     /** A step that must succeed before the directory is used. */
@@ -117,7 +122,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private void initializeFrom(String group, ClusterState state) throws IOException {
+    private void initializeFrom(ClusterState state) throws IOException {
         if (Files.exists(root.resolve(GroupManifest.FILE))) {
             throw DataDirectoryException.unusable(
                     root,
@@ -125,6 +130,9 @@ public final class DataDirectory implements AutoCloseable {
                     "choose an empty --data-dir, or move this directory away first");
         }
         requireEmpty();
+        // Include the peers, so that different groups restored from the same backup get different names.
+        String content = UUID.nameUUIDFromBytes(SnapshotFile.encode(state)) + "/" + options.peers();
+        String group = "slotkeeper-" + UUID.nameUUIDFromBytes(content.getBytes(StandardCharsets.UTF_8));
         Watermark.create(root);
         Path log = storage().resolve(options.groupId(group).toString());
         Files.createDirectories(log.resolve("current"));

@@ -14,10 +14,10 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.MD5FileUtil;
 
 /**
- * Reads and writes snapshot files. A file consists of an 8-byte magic number, the encoded state, and a 4-byte CRC-32C
+ * Reads and writes snapshot files, which are also the format of backups. A file consists of an 8-byte magic number, the encoded state, and a 4-byte CRC-32C
  * of both. Stateless; methods block.
  */
-final class SnapshotFile {
+public final class SnapshotFile {
     private static final long MAGIC = 0x534c_4f54_534e_4150L; // "SLOTSNAP"
 
     private SnapshotFile() {}
@@ -27,7 +27,8 @@ final class SnapshotFile {
         Fsync.replace(file, encode(state));
     }
 
-    static byte[] encode(ClusterState state) {
+    /** Returns the content of a file with this state. */
+    public static byte[] encode(ClusterState state) {
         byte[] encoded = StateCodec.encode(state);
         ByteBuffer content = ByteBuffer.allocate(Long.BYTES + encoded.length + Integer.BYTES);
         content.putLong(MAGIC).put(encoded);
@@ -44,7 +45,7 @@ final class SnapshotFile {
     }
 
     /** Like {@link #read}, for bytes that are already in memory. {@code file} is used in error messages. */
-    static ClusterState decode(Path file, byte[] bytes) {
+    public static ClusterState decode(Path file, byte[] bytes) {
         int end = bytes.length - Integer.BYTES;
         if (end < Long.BYTES || ByteBuffer.wrap(bytes).getLong() != MAGIC) {
             throw DataDirectoryException.damaged(file, "is not a Slotkeeper snapshot");

@@ -19,22 +19,18 @@ import java.util.stream.IntStream;
  */
 record DiagnosisCalls(MessageTransport transport) {
     private static final long TIMEOUT_MILLIS = 500;
-    private static final byte[] EMPTY = {};
-
-    private static String address(String coordinator) {
-        return PeerMessages.address(coordinator, "diagnosis");
-    }
+    private static final String REQUEST = "diagnosis";
 
     void serve(String self, Supplier<Future<ClusterOverview>> overview) {
         transport.handleRequests(
-                address(self),
+                PeerMessages.address(self, REQUEST),
                 question -> overview.get().map(DiagnosisCalls::write).map(PeerMessages::encode));
     }
 
     /** Returns a follower's overview with the leader's diagnosis. The future fails if the leader does not answer. */
     Future<ClusterOverview> ask(String leader, ClusterOverview own) {
         return transport
-                .request(address(leader), EMPTY, TIMEOUT_MILLIS)
+                .request(PeerMessages.address(leader, REQUEST), new byte[0], TIMEOUT_MILLIS)
                 .map(PeerMessages::decode)
                 .map(json -> merge(own, json));
     }
@@ -58,9 +54,7 @@ record DiagnosisCalls(MessageTransport transport) {
     }
 
     private static JsonArray write(List<ShardStatus.Finding> findings) {
-        return new JsonArray(findings.stream()
-                .map(finding -> new JsonObject().put("code", finding.code()).put("text", finding.text()))
-                .toList());
+        return new JsonArray(findings.stream().map(RecordJson::write).toList());
     }
 
     /** Keeps the follower's overview while it has other shards, because it would not be ready with the map that it serves. */
@@ -105,7 +99,7 @@ record DiagnosisCalls(MessageTransport transport) {
     private static List<ShardStatus.Finding> read(JsonArray findings) {
         return IntStream.range(0, findings.size())
                 .mapToObj(findings::getJsonObject)
-                .map(finding -> new ShardStatus.Finding(finding.getString("code"), finding.getString("text")))
+                .map(finding -> RecordJson.read(finding, ShardStatus.Finding.class))
                 .toList();
     }
 }

@@ -1,8 +1,8 @@
 package io.slotkeeper.coordinator.group;
 
 import static io.slotkeeper.coordinator.PeerMessages.address;
-import static io.slotkeeper.coordinator.group.GroupChangeResult.done;
-import static io.slotkeeper.coordinator.group.GroupChangeResult.refused;
+import static io.slotkeeper.coordinator.group.GroupOperations.GroupChangeResult.done;
+import static io.slotkeeper.coordinator.group.GroupOperations.GroupChangeResult.refused;
 
 import io.slotkeeper.bus.ClusterBus;
 import io.slotkeeper.bus.connection.MessageTransport;
@@ -12,6 +12,8 @@ import io.slotkeeper.coordinator.PeerMessages;
 import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.coordinator.consensus.Voter;
+import io.slotkeeper.coordinator.group.GroupOperations.GroupChange;
+import io.slotkeeper.coordinator.group.GroupOperations.GroupChangeResult;
 import io.slotkeeper.core.request.RefusalCode;
 import io.vertx.core.Future;
 import java.util.List;

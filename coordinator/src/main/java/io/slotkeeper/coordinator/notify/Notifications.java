@@ -34,8 +34,8 @@ public final class Notifications implements AutoCloseable {
     private static final long OVERLAP_MILLIS = 15_000;
     private static final Duration WEBHOOK_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration PROGRAM_TIMEOUT = Duration.ofSeconds(30);
-    /** The backoff before each retry. */
-    private static final List<Long> BACKOFF_MILLIS = List.of(1_000L, 5_000L, 15_000L, 60_000L);
+    /** The usual backoff before each retry. */
+    public static final List<Long> BACKOFF_MILLIS = List.of(1_000L, 5_000L, 15_000L, 60_000L);
 
     private final NotifyOptions options;
     private final Supplier<ClusterState> state;
@@ -59,14 +59,9 @@ public final class Notifications implements AutoCloseable {
      * Creates the sender without starting it.
      *
      * @param state supplies the last applied state
-     * @param isLeader whether this coordinator is the leader
+     * @param backoffMillis the backoff before each retry
      */
     public Notifications(
-            NotifyOptions options, Supplier<ClusterState> state, BooleanSupplier isLeader, MeterRegistry registry) {
-        this(options, state, isLeader, registry, BACKOFF_MILLIS);
-    }
-
-    Notifications(
             NotifyOptions options,
             Supplier<ClusterState> state,
             BooleanSupplier isLeader,

@@ -66,14 +66,4 @@ public final class CoordinatorMetrics {
     void flushed(MapFrame frame) {
         bufferedBytes.addAndGet(-frame.bytes().length());
     }
-
-    /** Returns the number of open streams. */
-    public long subscriberCount() {
-        return subscribers.get();
-    }
-
-    /** Returns the bytes of frames that are queued for sockets, summed over all streams. */
-    public long buffered() {
-        return bufferedBytes.get();
-    }
 }

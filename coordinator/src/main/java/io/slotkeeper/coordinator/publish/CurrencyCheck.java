@@ -1,9 +1,13 @@
 package io.slotkeeper.coordinator.publish;
 
+import io.slotkeeper.bus.connection.MessageTransport;
+import io.slotkeeper.coordinator.PeerMessages;
+import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.core.map.InSyncSet;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,6 +33,7 @@ public final class CurrencyCheck {
 
     private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(ROUND_MILLIS);
     private static final long POLL_MILLIS = 10;
+    private static final String REQUEST = "last-index";
 
     /** The logs of the coordinators, as this one sees them. */
     interface Logs {
@@ -52,6 +57,46 @@ public final class CurrencyCheck {
     CurrencyCheck(Vertx vertx, Logs logs) {
         this.vertx = vertx;
         this.logs = logs;
+    }
+
+    /** Starts answering the other coordinators, and returns the check for this coordinator's map. */
+    public static CurrencyCheck serve(
+            Vertx vertx, String self, MessageTransport transport, ConsensusLog log, SlotMapPublisher publisher) {
+        transport.handleRequests(
+                PeerMessages.address(self, REQUEST),
+                _ -> Future.succeededFuture(
+                        ByteBuffer.allocate(Long.BYTES).putLong(log.lastIndex()).array()));
+        return new CurrencyCheck(vertx, new Logs() {
+            @Override
+            public List<Future<Long>> askVoters() {
+                return log.voters().stream().map(voter -> ask(voter.id())).toList();
+            }
+
+            private Future<Long> ask(String voter) {
+                return voter.equals(self)
+                        ? Future.succeededFuture(log.lastIndex())
+                        : transport
+                                .request(PeerMessages.address(voter, REQUEST), new byte[0], ROUND_MILLIS)
+                                .map(answer -> ByteBuffer.wrap(answer).getLong());
+            }
+
+            @Override
+            public long lastIndex() {
+                return log.lastIndex();
+            }
+
+            @Override
+            public OptionalLong versionAfter(long index) {
+                return log.appliedIndex() >= index
+                        ? OptionalLong.of(log.state().map().version())
+                        : OptionalLong.empty();
+            }
+
+            @Override
+            public long publishedVersion() {
+                return publisher.current().version();
+            }
+        });
     }
 
     /**

@@ -68,12 +68,6 @@ public final class SlotMapPublisher {
         this.listener = listener;
     }
 
-    /** Creates a publisher for a shared event bus. */
-    public SlotMapPublisher(
-            EventBus bus, BooleanSupplier isLeader, CoordinatorMetrics metrics, BiConsumer<Long, Long> listener) {
-        this(bus, true, isLeader, metrics, listener);
-    }
-
     /**
      * Publishes a change that has been committed and applied. Returns without waiting for the delivery.
      *

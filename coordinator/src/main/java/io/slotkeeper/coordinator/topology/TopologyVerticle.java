@@ -1,15 +1,25 @@
 package io.slotkeeper.coordinator.topology;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.slotkeeper.coordinator.api.Caller;
 import io.slotkeeper.coordinator.group.PeerAddresses;
 import io.slotkeeper.coordinator.topology.emulation.ClientSession;
 import io.slotkeeper.coordinator.topology.emulation.CommandTable;
 import io.slotkeeper.coordinator.topology.emulation.GroupHealth;
 import io.slotkeeper.coordinator.topology.emulation.SentinelEvents;
+import io.slotkeeper.coordinator.topology.emulation.SessionBackend;
 import io.slotkeeper.coordinator.topology.emulation.TopologyView;
 import io.slotkeeper.core.map.Address;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.core.protocol.AddressNames;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.MaintenanceResult;
+import io.slotkeeper.core.request.PromotionRequest;
+import io.slotkeeper.core.request.PromotionResult;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.net.NetServer;
@@ -19,8 +29,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * <p>Clients of groups choose their replicas from the node health, so it is refreshed more often for groups, and after
  * every change of the map.
  */
-final class TopologyVerticle extends VerticleBase {
+final class TopologyVerticle extends VerticleBase implements SessionBackend {
     private static final Logger LOG = LoggerFactory.getLogger(TopologyVerticle.class);
     private static final long REFRESH_MILLIS = 1000;
     private static final long GROUP_REFRESH_MILLIS = 200;
@@ -48,14 +65,26 @@ final class TopologyVerticle extends VerticleBase {
      */
     private static final int FILE_DESCRIPTOR_DIVISOR = 4;
 
+    private static final long LOOKUP_RETRY_MILLIS = 2000;
+
+    /** Limits the memory of {@link #handshakeRefusals}. */
+    private static final int MAX_REFUSED_HOSTS = 10_000;
+
     private final Address address;
     private final boolean outside;
     private final PortAccess access;
     private final TopologyPort.Sources sources;
     private final ConnectedClients clients = new ConnectedClients(maxClients());
     private final ServerTracker servers = new ServerTracker();
+    private final long startedNanos = System.nanoTime();
+
+    /** The nodes whose lookups the leader has not recorded yet. */
+    private final Set<NodeId> unrecorded = new HashSet<>();
+
+    /** By host, the number of handshakes that must fail. */
+    private final Map<String, Integer> handshakeRefusals = new HashMap<>();
+
     private CommandTable commands;
-    private CoordinatorBackend backend;
     private Optional<PeerAddresses> peerAddresses = Optional.empty();
     private NetServer server;
     private SlotMap map = SlotMap.empty();
@@ -68,8 +97,7 @@ final class TopologyVerticle extends VerticleBase {
     private Future<?> refreshing = Future.succeededFuture();
     private long refreshedNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(REFRESH_MILLIS);
     private long lastClientId;
-    private Runnable unsubscribe = () -> {};
-    private Runnable stopDisconnecting = () -> {};
+    private final List<Runnable> unsubscribes = new ArrayList<>();
 
     /**
      * Creates the server for one port.
@@ -88,26 +116,20 @@ final class TopologyVerticle extends VerticleBase {
         try (InputStream in = TopologyVerticle.class.getResourceAsStream("commands.txt")) {
             commands = CommandTable.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
-        backend = new CoordinatorBackend(
-                vertx,
-                sources.operations(),
-                sources.publisher()::standing,
-                new Address(sources.advertisedHost(), address.port()),
-                clients);
         changed(sources.publisher().current());
         NetServerOptions options = new NetServerOptions().setTcpNoDelay(true).setTcpKeepAlive(true);
         access.port().secure(options);
         server = vertx.createNetServer(options).connectHandler(this::connected);
         return server.listen(address.port(), address.host()).onSuccess(listening -> {
-            unsubscribe = sources.publisher().addChangeListener(() -> {
+            unsubscribes.add(sources.publisher().addChangeListener(() -> {
                 // Read the map on the publishing thread: a skipped version would lose the events of a failover.
                 SlotMap published = sources.publisher().current();
                 context.runOnContext(v -> mapChanged(published));
-            });
+            }));
             // A subscriber would wait for a +switch-master that this coordinator cannot send.
-            stopDisconnecting = sources.publisher()
+            unsubscribes.add(sources.publisher()
                     .addWithholdListener(() ->
-                            context.runOnContext(v -> clients.subscribers().forEach(TopologyConnection::close)));
+                            context.runOnContext(v -> clients.subscribers().forEach(TopologyConnection::close))));
             changed(sources.publisher().current());
             if (!outside) {
                 // The outside addresses of the other coordinators are unknown, so only the inside port lists them.
@@ -116,7 +138,7 @@ final class TopologyVerticle extends VerticleBase {
                         sources.transport(),
                         AddressNames.TOPOLOGY,
                         sources.operations().id(),
-                        backend.advertisedAddress()));
+                        advertisedAddress()));
             }
             vertx.setPeriodic(REFRESH_MILLIS, tick -> {
                 if (clients.size() > 0) {
@@ -144,7 +166,7 @@ final class TopologyVerticle extends VerticleBase {
                 socket.remoteAddress().host(),
                 commands,
                 access.authenticator(socket.remoteAddress()),
-                backend);
+                this);
         TopologyConnection client =
                 new TopologyConnection(socket, session, () -> topologyView(here, socket.isSsl()), clients::markActive);
         clients.add(client);
@@ -159,6 +181,83 @@ final class TopologyVerticle extends VerticleBase {
         List<Address> others = peerAddresses.map(PeerAddresses::addresses).orElse(List.of());
         return new TopologyView(
                 map, serverVersion, here, others, outside, encrypted, map.isStandalone() ? groups : GroupHealth.NONE);
+    }
+
+    // --- what sessions need --------------------------------------------------------------------------------------
+
+    @Override
+    public Address advertisedAddress() {
+        return new Address(sources.advertisedHost(), address.port());
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.now();
+    }
+
+    @Override
+    public Duration uptime() {
+        return Duration.ofNanos(System.nanoTime() - startedNanos);
+    }
+
+    @Override
+    public int connectedClients() {
+        return clients.size();
+    }
+
+    @Override
+    public MapStanding standing() {
+        return sources.publisher().standing();
+    }
+
+    @Override
+    public void refuseNextHandshake(String host) {
+        if (handshakeRefusals.size() < MAX_REFUSED_HOSTS) {
+            handshakeRefusals.merge(host, 1, Integer::sum);
+        }
+    }
+
+    @Override
+    public boolean takeHandshakeRefusal(String host) {
+        if (standing().outdated().isEmpty()) {
+            handshakeRefusals.clear();
+        }
+        boolean due = handshakeRefusals.containsKey(host);
+        handshakeRefusals.computeIfPresent(host, (same, count) -> count > 1 ? count - 1 : null);
+        return due;
+    }
+
+    /** Reports the lookup in the background, because clients must find their primary even without a leader. */
+    @Override
+    public void onSentinelLookup(Node primary) {
+        if (unrecorded.add(primary.id())) {
+            report(primary.id());
+        }
+    }
+
+    /** Retries until the leader has recorded the lookup, because the client may never ask again. */
+    private void report(NodeId node) {
+        if (sources.operations().state().sentinelTargets().contains(node)
+                || !sources.operations().state().nodes().containsKey(node)) {
+            unrecorded.remove(node);
+            return;
+        }
+        sources.operations().submit(new MaintenanceRequest.SentinelLookup(node)).onComplete(answer -> {
+            if (answer.result() instanceof MaintenanceResult.Done) {
+                unrecorded.remove(node);
+            } else {
+                LOG.debug("The leader has not recorded the Sentinel lookup of node {}: {}", node, answer);
+                vertx.setTimer(LOOKUP_RETRY_MILLIS, timer -> report(node));
+            }
+        });
+    }
+
+    @Override
+    public Future<PromotionResult> switchOver(Caller caller, String shard) {
+        return caller.submit(
+                sources.operations(),
+                new PromotionRequest(
+                        ElectionKind.SWITCHOVER, shard, Optional.empty(), PromotionRequest.DEFAULT_TIMEOUT_MILLIS));
     }
 
     // --- topology state ------------------------------------------------------------------------------------------
@@ -207,8 +306,7 @@ final class TopologyVerticle extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        unsubscribe.run();
-        stopDisconnecting.run();
+        unsubscribes.forEach(Runnable::run);
         peerAddresses.ifPresent(PeerAddresses::stop);
         clients.closeAll();
         access.close();

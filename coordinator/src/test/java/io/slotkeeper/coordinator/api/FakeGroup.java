@@ -1,8 +1,8 @@
 package io.slotkeeper.coordinator.api;
 
-import io.slotkeeper.coordinator.group.GroupChange;
-import io.slotkeeper.coordinator.group.GroupChangeResult;
 import io.slotkeeper.coordinator.group.GroupOperations;
+import io.slotkeeper.coordinator.group.GroupOperations.GroupChange;
+import io.slotkeeper.coordinator.group.GroupOperations.GroupChangeResult;
 import io.slotkeeper.core.request.RefusalCode;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.slotkeeper.coordinator.group.GroupChangeResult;
+import io.slotkeeper.coordinator.group.GroupOperations.GroupChangeResult;
 import io.slotkeeper.core.slot.KeySlot;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

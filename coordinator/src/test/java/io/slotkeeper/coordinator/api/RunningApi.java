@@ -33,7 +33,7 @@ public final class RunningApi implements AutoCloseable {
     public final AtomicBoolean isLeader = new AtomicBoolean(true);
 
     public final SlotMapPublisher publisher =
-            new SlotMapPublisher(vertx.eventBus(), isLeader::get, metrics, publishMicros::put);
+            new SlotMapPublisher(vertx.eventBus(), true, isLeader::get, metrics, publishMicros::put);
     public final FakeOperations operations = new FakeOperations(publisher);
     public final Access access;
     public final GroupView group = new GroupView(List.of(new Voter("c1", "127.0.0.1:1")));
@@ -110,5 +110,14 @@ public final class RunningApi implements AutoCloseable {
         await(http.close());
         await(vertx.close());
         registry.close();
+    }
+
+    long subscriberCount() {
+        return (long) registry.get("slotkeeper.subscribers").gauge().value();
+    }
+
+    long bufferedBytes() {
+        return (long)
+                registry.get("slotkeeper.subscribers.buffered.bytes").gauge().value();
     }
 }

@@ -31,7 +31,7 @@ class SlowReaderTest {
                 assertThat(parse(stream.readText()).path("version").asLong()).isEqualTo(next);
                 assertThat(api.get("/metrics").body()).contains("slotkeeper_slow_reader_snapshots_total 1.0");
             }
-            await().untilAsserted(() -> assertThat(api.metrics.buffered()).isZero());
+            await().untilAsserted(() -> assertThat(api.bufferedBytes()).isZero());
         }
     }
 
@@ -43,7 +43,7 @@ class SlowReaderTest {
             await().pollDelay(java.time.Duration.ZERO)
                     .pollInterval(java.time.Duration.ofNanos(50_000))
                     .until(() -> api.publishMicros.containsKey(version));
-            most = Math.max(most, api.metrics.buffered());
+            most = Math.max(most, api.bufferedBytes());
         }
         return most;
     }

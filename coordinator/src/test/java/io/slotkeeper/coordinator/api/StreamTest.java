@@ -119,7 +119,7 @@ class StreamTest {
     private void changeWhenDrained() {
         await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofNanos(100_000))
-                .until(() -> api.metrics.buffered() < 16 * 1024);
+                .until(() -> api.bufferedBytes() < 16 * 1024);
         api.operations.change();
     }
 
@@ -145,7 +145,7 @@ class StreamTest {
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> streams.stream().allMatch(stream -> stream.lastVersion() >= 104));
         assertThat(streams).allSatisfy(stream -> assertThat(stream.versions()).containsExactlyElementsOf(all));
-        assertThat(api.metrics.subscriberCount()).isEqualTo(500);
+        assertThat(api.subscriberCount()).isEqualTo(500);
         await().untilAsserted(() -> assertThat(api.publishMicros).hasSize(104));
     }
 
@@ -160,7 +160,7 @@ class StreamTest {
         binary.socket().writeBinaryMessage(Buffer.buffer(new byte[] {1, 2, 3}));
         await().until(binary.socket()::isClosed);
         assertThat(binary.socket().closeStatusCode()).isEqualTo((short) 1003);
-        await().untilAsserted(() -> assertThat(api.metrics.subscriberCount()).isZero());
+        await().untilAsserted(() -> assertThat(api.subscriberCount()).isZero());
     }
 
     @Test
@@ -169,7 +169,7 @@ class StreamTest {
             raw.write(new byte[] {(byte) 0xff, 0x7f, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16});
             assertThat(raw.readToEnd()).isPositive();
         }
-        await().untilAsserted(() -> assertThat(api.metrics.subscriberCount()).isZero());
+        await().untilAsserted(() -> assertThat(api.subscriberCount()).isZero());
     }
 
     @Test

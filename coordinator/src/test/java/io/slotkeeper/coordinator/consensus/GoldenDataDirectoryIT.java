@@ -91,7 +91,7 @@ class GoldenDataDirectoryIT {
         Path backup = golden.resolve("coordinator-backup.json");
         byte[] snapshot =
                 new ObjectMapper().readTree(backup.toFile()).path("backup").binaryValue();
-        ClusterState expected = LogBackup.read(backup, snapshot);
+        ClusterState expected = SnapshotFile.decode(backup, snapshot);
 
         // History texts are generated during replay, so a later release may word them differently.
         assertThat(state.history())

@@ -27,10 +27,10 @@ class LogBackupIT {
     @Test
     void aGroupOfThreeStartsFromTheBackupOfASingleCoordinator() throws Exception {
         ClusterState state = history();
-        byte[] backup = LogBackup.of(state);
+        byte[] backup = SnapshotFile.encode(state);
         try (LogGroup three = new LogGroup(directory.resolve("three"), 3, TUNING)) {
             for (String id : new String[] {"c1", "c2", "c3"}) {
-                LogBackup.restore(three.options(id), LogBackup.read(Path.of("backup"), backup));
+                DataDirectory.restore(three.options(id), SnapshotFile.decode(Path.of("backup"), backup));
             }
             three.startAll();
             String leader = three.awaitLeader();
@@ -54,11 +54,11 @@ class LogBackupIT {
 
     @Test
     void aTruncatedBackupAndANonEmptyDirectoryAreRefused() throws Exception {
-        byte[] backup = LogBackup.of(history());
-        assertThatThrownBy(() -> LogBackup.read(Path.of("backup"), Arrays.copyOf(backup, backup.length - 1)))
+        byte[] backup = SnapshotFile.encode(history());
+        assertThatThrownBy(() -> SnapshotFile.decode(Path.of("backup"), Arrays.copyOf(backup, backup.length - 1)))
                 .isInstanceOf(DataDirectoryException.class);
         ConsensusOptions used = new LogGroup(directory, 1, TUNING).options("c1");
-        assertThatThrownBy(() -> LogBackup.restore(used, LogBackup.read(Path.of("backup"), backup)))
+        assertThatThrownBy(() -> DataDirectory.restore(used, SnapshotFile.decode(Path.of("backup"), backup)))
                 .hasMessageContaining("it already contains a coordinator's Raft log");
     }
 

@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.coordinator.group.GroupView.MissingCoordinators;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -68,7 +68,7 @@ public final class HazelcastBus implements ClusterBus {
      * responds, however long that takes, and joins again after losing all coordinators. Its control connections are
      * established independently of membership.
      *
-     * @return a future that completes on the new thread when the bus is usable; it fails with {@link BusException} if
+     * @return a future that completes on the new thread when the bus is usable; it fails if
      *     the port is in use or an address is malformed
      */
     public static Future<ClusterBus> start(BusOptions options) {

@@ -69,19 +69,12 @@ final class HostAddress {
      */
     static InetSocketAddress split(String hostAndPort) {
         int colon = hostAndPort.lastIndexOf(':');
-        try {
-            int port = Integer.parseInt(hostAndPort.substring(colon + 1));
-            if (colon > 0 && port > 0 && port < 65_536) {
-                return InetSocketAddress.createUnresolved(hostAndPort.substring(0, colon), port);
-            }
-        } catch (NumberFormatException e) {
-            throw malformed(hostAndPort, e);
+        String digits = hostAndPort.substring(colon + 1);
+        int port = digits.matches("[0-9]{1,5}") ? Integer.parseInt(digits) : 0;
+        if (colon < 1 || port < 1 || port > 65_535) {
+            throw new BusException("seed " + hostAndPort + " is not host:port, for example 127.0.0.1:5701", null);
         }
-        throw malformed(hostAndPort, null);
-    }
-
-    private static BusException malformed(String hostAndPort, Throwable cause) {
-        return new BusException("seed " + hostAndPort + " is not host:port, for example 127.0.0.1:5701", cause);
+        return InetSocketAddress.createUnresolved(hostAndPort.substring(0, colon), port);
     }
 
     /**

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * Answers one {@code SENTINEL} command. Each shard or group appears as a monitored master, with its ID as the name.
  */
-final class SentinelReplies {
+record SentinelReplies(TopologyCommand command, TopologyView topology, SessionBackend backend) {
     private static final Reply NO_SUCH_MASTER = Reply.error("ERR No such master with that name");
 
     private static final String HELP = """
@@ -48,18 +48,6 @@ final class SentinelReplies {
             "sentinel-user", "",
             "sentinel-pass", "");
 
-    private final TopologyCommand command;
-    private final List<String> words;
-    private final TopologyView topology;
-    private final SessionBackend backend;
-
-    SentinelReplies(TopologyCommand command, TopologyView topology, SessionBackend backend) {
-        this.command = command;
-        this.words = command.words();
-        this.topology = topology;
-        this.backend = backend;
-    }
-
     /** Answers every subcommand except {@code FAILOVER}. Valkey's names are accepted too. */
     Reply answer() {
         return switch (command.keyword(1)) {
@@ -79,15 +67,16 @@ final class SentinelReplies {
             case "reset" ->
                 withArguments(
                         1,
-                        () -> Reply.number(shards().filter(shard -> Glob.matches(words.get(2), shard.id()))
+                        () -> Reply.number(shards().filter(shard -> Glob.matches(word(2), shard.id()))
                                 .count()));
             case "is-master-down-by-addr", "is-primary-down-by-addr" -> withArguments(4, this::isDown);
             case "info-cache" -> infoCache();
             case "pending-scripts" -> withArguments(0, Reply::items);
-            case "config" -> command.keyword(2).equals("get") && words.size() > 3 ? settings() : unsupported();
+            case "config" ->
+                command.keyword(2).equals("get") && command.words().size() > 3 ? settings() : unsupported();
             case "set", "monitor", "remove", "flushconfig", "simulate-failure", "debug" -> unsupported();
             case "help" -> array(HELP.lines().map(Reply.Status::new));
-            default -> Reply.error("ERR unknown subcommand '" + words.get(1) + "'. Try SENTINEL HELP.");
+            default -> Reply.error("ERR unknown subcommand '" + word(1) + "'. Try SENTINEL HELP.");
         };
     }
 
@@ -95,10 +84,10 @@ final class SentinelReplies {
      * Answers {@code FAILOVER} when the switchover has ended. A Sentinel replies when the failover starts.
      */
     Future<Reply> failover(Caller caller) {
-        if (words.size() != 3) {
+        if (command.words().size() != 3) {
             return Future.succeededFuture(wrongArity());
         }
-        if (!caller.mayChange(Optional.of(words.get(2)))) {
+        if (!caller.mayChange(Optional.of(word(2)))) {
             caller.logRefusal("a switchover", "NOPERM");
             return Future.succeededFuture(Reply.error("NOPERM SENTINEL FAILOVER requires AUTH with an admin token"));
         }
@@ -140,19 +129,19 @@ final class SentinelReplies {
 
     /** Reports the state of a primary. A coordinator never votes for a Sentinel. */
     private Reply isDown() {
-        if (!words.subList(3, 5).stream().allMatch(word -> word.matches("-?\\d{1,18}"))) {
+        if (!command.words().subList(3, 5).stream().allMatch(word -> word.matches("-?\\d{1,18}"))) {
             return Reply.error("ERR value is not an integer or out of range");
         }
         boolean down = shards().filter(topology::isPrimaryDown)
                 .map(shard -> topology.addressOf(shard.primary()))
-                .anyMatch(address -> address.host().equals(words.get(2))
-                        && Integer.toString(address.port()).equals(words.get(3)));
+                .anyMatch(address -> address.host().equals(word(2))
+                        && Integer.toString(address.port()).equals(word(3)));
         return Reply.items(Reply.number(down ? 1 : 0), Reply.text("*"), Reply.number(0));
     }
 
     /** Replies like a Sentinel that has not received {@code INFO} from any node yet. */
     private Reply infoCache() {
-        List<String> names = words.subList(2, words.size());
+        List<String> names = command.words().subList(2, command.words().size());
         return array(shards().filter(shard -> names.isEmpty() || names.contains(shard.id()))
                 .flatMap(shard -> Stream.of(
                         Reply.text(shard.id()),
@@ -163,7 +152,7 @@ final class SentinelReplies {
         List<Reply> fields = new ArrayList<>();
         for (int i = 0; i < SETTINGS.size(); i += 2) {
             String name = SETTINGS.get(i);
-            if (words.stream().skip(3).anyMatch(pattern -> Glob.matches(pattern, name))) {
+            if (command.words().stream().skip(3).anyMatch(pattern -> Glob.matches(pattern, name))) {
                 fields.add(Reply.text(name));
                 fields.add(Reply.text(SETTINGS.get(i + 1)));
             }
@@ -181,7 +170,7 @@ final class SentinelReplies {
     }
 
     private Optional<Shard> shard() {
-        return topology.master(words.get(2));
+        return topology.master(word(2));
     }
 
     private Reply ofShard(Function<Shard, Reply> answer) {
@@ -189,7 +178,11 @@ final class SentinelReplies {
     }
 
     private Reply withArguments(int count, Supplier<Reply> answer) {
-        return words.size() == 2 + count ? answer.get() : wrongArity();
+        return command.words().size() == 2 + count ? answer.get() : wrongArity();
+    }
+
+    private String word(int position) {
+        return command.words().get(position);
     }
 
     private Reply wrongArity() {

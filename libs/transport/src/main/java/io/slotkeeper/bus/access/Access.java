@@ -27,7 +27,7 @@ public final class Access {
 
     private final Vertx vertx;
     private final AccessOptions options;
-    private Optional<ReloadableKeyManager> identity = Optional.empty();
+    private final ReloadableKeyManager keys = new ReloadableKeyManager();
     private volatile Optional<AccessTokens> tokens = Optional.empty();
     private volatile Optional<AccessPasswords> passwords = Optional.empty();
     /** The modification times of the files at the last load. Only one worker thread accesses this field at a time. */
@@ -87,12 +87,7 @@ public final class Access {
         }
         if (options.identity().isPresent()) {
             AccessOptions.Identity files = options.identity().get();
-            var keys = PemPair.read(files.certificate(), files.key()).keys();
-            if (identity.isPresent()) {
-                identity.get().replace(keys);
-            } else {
-                identity = Optional.of(new ReloadableKeyManager(keys));
-            }
+            keys.replace(PemPair.read(files.certificate(), files.key()).keys());
         }
     }
 
@@ -137,20 +132,15 @@ public final class Access {
 
     /** Checks whether an {@code Authorization} header grants the required role. */
     public Verdict check(Optional<String> authorization, Role required) {
-        if (tokens.isEmpty()) {
+        Optional<AccessTokens> known = tokens;
+        if (known.isEmpty() || (required == Role.READ && known.get().allowsAnonymousRead())) {
             return Verdict.ALLOWED;
         }
-        Optional<Role> role = authorization
+        return authorization
                 .flatMap(Access::bearer)
-                .flatMap(tokens.get()::grantOf)
-                .map(Grant::role);
-        if (required == Role.READ && tokens.get().allowsAnonymousRead()) {
-            return Verdict.ALLOWED;
-        }
-        if (role.isEmpty()) {
-            return Verdict.UNAUTHENTICATED;
-        }
-        return role.get().includes(required) ? Verdict.ALLOWED : Verdict.FORBIDDEN;
+                .flatMap(known.get()::grantOf)
+                .map(grant -> grant.role().includes(required) ? Verdict.ALLOWED : Verdict.FORBIDDEN)
+                .orElse(Verdict.UNAUTHENTICATED);
     }
 
     /** Returns the grant of an {@code Authorization} header. Only {@link #check} tells whether the caller may read. */
@@ -197,8 +187,9 @@ public final class Access {
 
     /** Enables TLS in the options of a server if a certificate is configured. */
     public void secure(TCPSSLOptions server) {
-        identity.ifPresent(own ->
-                server.setSsl(true).setSslEngineOptions(new TlsEngine()).setKeyCertOptions(KeyCertOptions.wrap(own)));
+        if (isEncrypted()) {
+            server.setSsl(true).setSslEngineOptions(new TlsEngine()).setKeyCertOptions(KeyCertOptions.wrap(keys));
+        }
     }
 
     /** Stops checking the files for changes. */

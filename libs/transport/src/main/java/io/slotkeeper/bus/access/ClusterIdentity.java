@@ -12,6 +12,7 @@ import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -23,6 +24,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
@@ -50,7 +54,7 @@ public final class ClusterIdentity implements AutoCloseable {
     private final ClusterFiles files;
     private final ClusterRole role;
     private final RejectionLog rejections = new RejectionLog();
-    private final ReloadableKeyManager own;
+    private final ReloadableKeyManager own = new ReloadableKeyManager();
     private volatile X509TrustManager caTrust;
     private volatile Instant expiresAt;
     private volatile Optional<AgentScope> scope;
@@ -64,9 +68,7 @@ public final class ClusterIdentity implements AutoCloseable {
         this.files = files;
         this.role = role;
         this.loadedTimes = Access.modificationTimes(files.all());
-        PemPair pair = read();
-        this.own = new ReloadableKeyManager(pair.keys());
-        this.scope = ClusterRole.scopeOf(pair.chain().get(0));
+        load();
     }
 
     /**
@@ -90,7 +92,7 @@ public final class ClusterIdentity implements AutoCloseable {
      * Loads the certificate and the CAs together, or neither: a CA that does not trust this certificate would isolate
      * the process.
      */
-    private PemPair read() throws IOException, GeneralSecurityException {
+    private void load() throws IOException, GeneralSecurityException {
         PemPair pair = PemPair.read(files.certificate(), files.key());
         X509TrustManager trusted = (X509TrustManager) PemCertificates.trust(PemCertificates.read(files.ca()))[0];
         X509Certificate[] chain = pair.chain().toArray(X509Certificate[]::new);
@@ -106,7 +108,8 @@ public final class ClusterIdentity implements AutoCloseable {
         }
         caTrust = trusted;
         expiresAt = chain[0].getNotAfter().toInstant();
-        return pair;
+        own.replace(pair.keys());
+        scope = ClusterRole.scopeOf(chain[0]);
     }
 
     /** Starts reloading the files when they change, until this identity is closed. */
@@ -125,9 +128,7 @@ public final class ClusterIdentity implements AutoCloseable {
         try {
             List<FileTime> now = Access.modificationTimes(files.all());
             if (!now.equals(loadedTimes)) {
-                PemPair pair = read();
-                own.replace(pair.keys());
-                scope = ClusterRole.scopeOf(pair.chain().get(0));
+                load();
                 loadedTimes = now;
                 lastProblem = "";
                 LOG.info("Reloaded {} and {}.", files.certificate(), files.ca());
@@ -226,10 +227,11 @@ public final class ClusterIdentity implements AutoCloseable {
     /** Returns whether a client's certificate names groups, and this process's certificate names only others. */
     public boolean isOfOtherGroup(NetSocket client) {
         try {
-            return scopeOf(client)
-                    .filter(other -> scope.filter(mine -> Collections.disjoint(mine.groups(), other.groups()))
-                            .isPresent())
-                    .isPresent();
+            Optional<AgentScope> mine = scope;
+            Optional<AgentScope> other = scopeOf(client);
+            return mine.isPresent()
+                    && other.isPresent()
+                    && Collections.disjoint(mine.get().groups(), other.get().groups());
         } catch (SSLException unverified) {
             return true;
         }
@@ -254,6 +256,83 @@ public final class ClusterIdentity implements AutoCloseable {
                             ? "the remote process does not accept the certificate of this process ("
                                     + text.substring(ALERT.length()) + ")"
                             : text);
+        }
+    }
+
+    /**
+     * Accepts certificates that a trusted CA has signed and that grant the required role. Host names are not verified:
+     * members connect to IP addresses, which change, and the role alone determines the permissions.
+     */
+    private static final class ClusterTrust extends X509ExtendedTrustManager {
+        private final Supplier<X509TrustManager> caTrust;
+        private final ClusterRole required;
+        private final Consumer<String> rejections;
+
+        ClusterTrust(Supplier<X509TrustManager> caTrust, ClusterRole required, Consumer<String> rejections) {
+            this.caTrust = caTrust;
+            this.required = required;
+            this.rejections = rejections;
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+            check(chain, () -> caTrust.get().checkClientTrusted(chain, authType));
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+            check(chain, () -> caTrust.get().checkServerTrusted(chain, authType));
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
+                throws CertificateException {
+            checkClientTrusted(chain, authType);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
+                throws CertificateException {
+            checkServerTrusted(chain, authType);
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+                throws CertificateException {
+            checkClientTrusted(chain, authType);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+                throws CertificateException {
+            checkServerTrusted(chain, authType);
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return caTrust.get().getAcceptedIssuers();
+        }
+
+        @FunctionalInterface
+        private interface Check {
+            void run() throws CertificateException;
+        }
+
+        private void check(X509Certificate[] chain, Check signature) throws CertificateException {
+            try {
+                signature.run();
+                ClusterRole role = ClusterRole.of(chain[0])
+                        .orElseThrow(() ->
+                                new CertificateException("its subject names no role, such as OU=" + required.unit()));
+                if (!role.includes(required)) {
+                    throw new CertificateException(
+                            "its subject has OU=" + role.unit() + ", but OU=" + required.unit() + " is required");
+                }
+            } catch (CertificateException e) {
+                rejections.accept("the certificate of " + chain[0].getSubjectX500Principal() + " is not accepted: "
+                        + e.getMessage());
+                throw e;
+            }
         }
     }
 }

@@ -13,10 +13,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 final class ReloadableKeyManager extends X509ExtendedKeyManager {
     private volatile X509ExtendedKeyManager current;
 
-    ReloadableKeyManager(X509ExtendedKeyManager first) {
-        this.current = first;
-    }
-
+    /** Sets the certificate. Must be called before the first use. */
     void replace(X509ExtendedKeyManager next) {
         current = next;
     }
