@@ -2,7 +2,6 @@ package io.slotkeeper.cli;
 
 import io.slotkeeper.cli.config.ConfigFile;
 import io.slotkeeper.cli.config.ConfiguredDefaults;
-import io.slotkeeper.cli.config.InstallationSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.quickstart.QuickstartCommand;
 import io.slotkeeper.cli.server.RunAgentCommand;
@@ -199,7 +198,7 @@ public final class Cli {
         }
         Optional<Path> given = file.filter(name -> !name.isEmpty()).map(Path::of);
         return installation
-                .map(name -> InstallationSettings.find(name, environment))
+                .map(name -> ConfigFile.ofInstallation(name, environment))
                 .or(() -> given)
                 .map(ConfigFile::read)
                 .orElse(ConfigFile.none());

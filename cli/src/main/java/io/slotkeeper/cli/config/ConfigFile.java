@@ -74,6 +74,26 @@ public record ConfigFile(Map<String, Entry> entries) {
         }
     }
 
+    /**
+     * Returns {@code NAME/client.yaml} in the working directory, in the user's configuration, or as {@code install} writes it on a host.
+     *
+     * @throws ConfigException if there is none
+     */
+    public static Path ofInstallation(String name, Map<String, String> environment) {
+        String configuration =
+                environment.getOrDefault("XDG_CONFIG_HOME", environment.getOrDefault("HOME", "") + "/.config");
+        List<Path> candidates = List.of(
+                Path.of(name, "client.yaml"),
+                Path.of(configuration, "slotkeeper", name, "client.yaml"),
+                Path.of("/etc/slotkeeper/installations", name, "client.yaml"));
+        return candidates.stream()
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow(() -> new ConfigException("There is no installation named \"" + name + "\": none of "
+                        + candidates + " exists. Link the directory of `slotkeeper setup` to "
+                        + candidates.get(1).getParent() + "."));
+    }
+
     private static final class Reader {
         private final Path file;
         private final Map<String, Entry> entries = new LinkedHashMap<>();

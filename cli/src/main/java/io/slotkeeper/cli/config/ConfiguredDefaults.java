@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.IDefaultValueProvider;
@@ -16,8 +17,11 @@ import picocli.CommandLine.Model.OptionSpec;
 /**
  * Supplies the value of a flag that is not on the command line: from the environment, else from the configuration file,
  * else the flag's own default. Records where each value came from, because picocli's error messages name only the flag.
+ *
+ * <p>The file key and the variable follow from the flag: {@code --http-port}, {@code http-port}, {@code SLOTKEEPER_HTTP_PORT}.
  */
 public final class ConfiguredDefaults implements IDefaultValueProvider {
+    private static final Set<String> COMMAND_LINE_ONLY = Set.of("--help", "--version", "--config", "--installation");
     private static final Pattern QUOTED =
             Pattern.compile("[\u201C\u201D\u201E](.*)[\u201C\u201D]|[\u2018\u2019\u201A](.*)[\u2018\u2019]");
     private static final Pattern SEPARATOR = Pattern.compile("[,;\\s]+");
@@ -34,16 +38,17 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
 
     @Override
     public String defaultValue(ArgSpec argument) {
-        if (!(argument instanceof OptionSpec option) || !SettingNames.isSetting(option)) {
+        if (!(argument instanceof OptionSpec option) || !isSetting(option)) {
             return null;
         }
-        String variable = SettingNames.variable(option);
+        String key = key(option);
+        String variable = "SLOTKEEPER_" + key.replace('-', '_').toUpperCase(Locale.ROOT);
         String fromEnvironment = environment.get(variable);
         if (fromEnvironment != null && !fromEnvironment.isEmpty()) {
             origins.put(option.longestName(), "environment variable " + variable);
             return normalize(option, fromEnvironment);
         }
-        String key = SettingNames.key(option);
+
         ConfigFile.Entry entry = file.entries().get(key);
         if (entry != null) {
             origins.put(option.longestName(), entry.location() + ", key \"" + key + "\"");
@@ -65,7 +70,7 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
      * @throws ConfigException naming the first such key and its line; for an unknown key also the closest known one
      */
     public void requireKnownKeys(CommandSpec command) {
-        Set<String> known = SettingNames.keys(command);
+        Set<String> known = keys(command);
         file.entries().forEach((key, entry) -> {
             if (!known.contains(key)) {
                 throw new ConfigException(entry.location() + ": \"" + key + "\" is not a setting of `"
@@ -76,7 +81,7 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
 
     /** Counts the keys in the file that are not settings of the command. */
     public long countUnknownKeys(CommandSpec command) {
-        Set<String> known = SettingNames.keys(command);
+        Set<String> known = keys(command);
         return file.entries().keySet().stream()
                 .filter(key -> !known.contains(key))
                 .count();
@@ -85,7 +90,7 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
     /** Returns the visible settings of a command, in the order of its help. */
     public List<OptionSpec> settings(CommandSpec command) {
         return command.options().stream()
-                .filter(option -> SettingNames.isSetting(option) && !option.hidden())
+                .filter(option -> isSetting(option) && !option.hidden())
                 .toList();
     }
 
@@ -125,5 +130,22 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
             case "false", "no", "off", "n", "0" -> "false";
             default -> text;
         };
+    }
+
+    /** Returns whether the flag can also be set in the configuration file and the environment. */
+    static boolean isSetting(OptionSpec option) {
+        return !COMMAND_LINE_ONLY.contains(option.longestName());
+    }
+
+    /** Returns the flag's key in a configuration file. */
+    private static String key(OptionSpec option) {
+        return option.longestName().substring(2);
+    }
+
+    /** Returns all keys of a command, sorted. */
+    private static Set<String> keys(CommandSpec command) {
+        Set<String> keys = new TreeSet<>();
+        command.options().stream().filter(ConfiguredDefaults::isSetting).forEach(option -> keys.add(key(option)));
+        return keys;
     }
 }

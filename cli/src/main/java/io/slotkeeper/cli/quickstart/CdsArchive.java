@@ -2,7 +2,6 @@ package io.slotkeeper.cli.quickstart;
 
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
-import io.slotkeeper.local.JavaCommand;
 import io.slotkeeper.local.ProcessReaper;
 import io.slotkeeper.local.RedisDirectory;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -31,7 +31,12 @@ final class CdsArchive {
 
         Files.deleteIfExists(unfinished);
         Files.write(classListFile(file), classes.lines());
-        List<String> command = JavaCommand.base();
+        List<String> command = new ArrayList<>(List.of(ClassList.JAVA));
+        // This option affects interpreter speed. It is inherited, because a JVM refuses a value that does not suit its
+        // platform.
+        ClassList.options()
+                .filter(option -> option.startsWith("-XX:StackShadowPages="))
+                .forEach(command::add);
         command.addAll(List.of(
                 "-XX:+UseSerialGC",
                 "-Xshare:dump",

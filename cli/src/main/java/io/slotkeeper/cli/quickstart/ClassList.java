@@ -2,7 +2,6 @@ package io.slotkeeper.cli.quickstart;
 
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
-import io.slotkeeper.local.JavaCommand;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -19,6 +18,8 @@ import java.util.stream.Stream;
  * @param lines one line per class or lambda
  */
 record ClassList(List<String> lines) {
+    static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final String OPTION = "-XX:DumpLoadedClassList=";
 
     /**
@@ -47,13 +48,11 @@ record ClassList(List<String> lines) {
      * file.
      */
     static List<String> recordingJvmCommand(Path file) {
-        return Stream.concat(
-                        Stream.of(JavaCommand.base().getFirst(), OPTION + file),
-                        options().filter(option -> !option.startsWith(OPTION)))
+        return Stream.concat(Stream.of(JAVA, OPTION + file), options().filter(option -> !option.startsWith(OPTION)))
                 .toList();
     }
 
-    private static Stream<String> options() {
+    static Stream<String> options() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream();
     }
 

@@ -1,6 +1,7 @@
 package io.slotkeeper.cli.quickstart;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.command.ChangeView;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.stream.SlotMapFollower;
@@ -9,15 +10,21 @@ import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.commandline.StopSignal;
 import io.slotkeeper.commandline.Style;
 import io.slotkeeper.commandline.Terminal;
+import io.slotkeeper.coordinator.topology.TopologyOptions;
+import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.local.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,6 +41,7 @@ import picocli.CommandLine.Spec;
         description = "Runs a whole cluster on this machine: redis-server processes, their agents and a"
                 + " coordinator. Prints READY and the URL once it is writable; Ctrl-C stops everything.")
 public final class QuickstartCommand implements Callable<Integer> {
+    private static final int DEFAULT_HTTP_PORT = 8080;
 
     @Spec
     CommandSpec spec;
@@ -64,14 +72,19 @@ public final class QuickstartCommand implements Callable<Integer> {
         settings.access = RedisAccess.read(null, settings.redisPasswordFile, System.getenv(RedisAccess.VARIABLE));
         console = new QuickstartConsole(Terminal.of(spec));
         cluster = new QuickstartCluster(settings, launcher, console);
-        UsageHints hints = UsageHints.beforeStart(settings);
+        // A real Sentinel may hold the default port, and must not be advertised.
+        List<Integer> sentinelPorts = IntStream.range(0, settings.coordinators)
+                .mapToObj(settings::topologyOf)
+                .filter(topology -> topology.port() != 0 && (!topology.optional() || FreePorts.isFree(topology.port())))
+                .map(TopologyOptions::port)
+                .toList();
         StopSignal signal = StopSignal.listen();
 
         try {
             startUnlessStopped(signal).ifPresent(version -> {
                 markCdsArchiveUsable();
                 console.line("READY " + settings.url());
-                console.line(console.terminal().paint(Style.FAINT, hints.text(cluster.client(), cluster.adminToken())));
+                console.line(console.terminal().paint(Style.FAINT, hints(sentinelPorts)));
                 if (!LiveView.open(cluster.client(), console, signal)) {
                     // Pass the version, because a script that reads READY may kill a node before the stream is open.
                     Thread.ofPlatform().name("quickstart-changes").daemon().start(() -> printChanges(version, signal));
@@ -149,6 +162,46 @@ public final class QuickstartCommand implements Callable<Integer> {
                         .warn("Cannot write {}, so the next start will not be faster: {}", marker, e.toString());
             }
         }
+    }
+
+    /** Returns the lines after READY, which explain how to connect and what to try. */
+    private String hints(List<Integer> sentinelPorts) {
+        boolean standalone = settings.standalone;
+        String redisCli = (settings.access.password().isPresent() ? "REDISCLI_AUTH=... " : "") + "redis-cli";
+        List<String> lines = new ArrayList<>();
+        if (standalone) {
+            lines.add(redisCli + " -p "
+                    + Json.parse(cluster.client().get("/v1/slots"))
+                            .at("/shards/0/primary/port")
+                            .asInt() + "    the current primary");
+            lines.addAll(sentinelLines(sentinelPorts));
+        } else {
+            lines.add(redisCli + " -c -p " + settings.redisPort + "    any Redis Cluster client works");
+        }
+        lines.add("slotkeeper status"
+                + (settings.httpPort == DEFAULT_HTTP_PORT ? "" : " --coordinator " + settings.url()));
+        cluster.adminToken()
+                .ifPresent(file ->
+                        lines.add("export SLOTKEEPER_API_TOKEN_FILE=" + file.toAbsolutePath() + "    for changes"));
+        lines.add("dashboard: open the READY URL in a browser");
+        lines.add("also: " + (standalone ? "" : "slots, ") + "nodes, watch, history, switchover, failover");
+        lines.add("kill -9 a redis-server to see a failover; Ctrl-C stops everything");
+        return lines.stream().map(line -> "  " + line).collect(Collectors.joining("\n"));
+    }
+
+    private static List<String> sentinelLines(List<Integer> sentinelPorts) {
+        if (sentinelPorts.isEmpty()) {
+            return List.of("Sentinel clients cannot connect, because the topology port is disabled or taken;"
+                    + " choose one with --topology-port");
+        }
+        String addresses = sentinelPorts.stream()
+                .map(port -> QuickstartSettings.HOST + ":" + port)
+                .collect(Collectors.joining(","));
+        return List.of(
+                "redis-cli -p " + sentinelPorts.get(0) + " SENTINEL GET-MASTER-ADDR-BY-NAME "
+                        + GroupReport.DEFAULT_NAME,
+                "any Sentinel client works: Sentinel address " + addresses + ", master name "
+                        + GroupReport.DEFAULT_NAME);
     }
 
     /** Prints every slot map change after a version as plain lines, for output that is not a terminal. */

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.quickstart;
 
+import io.slotkeeper.cli.config.ConfigFile;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.local.RedisDirectory;
@@ -12,7 +13,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -22,18 +26,32 @@ import java.util.stream.Stream;
  * {@code quickstart.yaml} and the log. It is locked while open, so that two quickstarts never share it.
  */
 final class QuickstartDirectory implements AutoCloseable {
+    /**
+     * Describes the cluster. Its layout cannot change later: the nodes address each other by port, and the Raft log stores the counts. The key
+     * {@code formed} tells whether it has ever been writable. Until then, an interrupted start may have left incomplete files.
+     */
+    static final String MANIFEST = "quickstart.yaml";
+
     private static final String LOCK = "quickstart.lock";
-    private static final Set<String> OWN_FILES =
-            Set.of(LOCK, "slotkeeper.log", QuickstartManifest.FILE, QuickstartManifest.FILE + ".new");
+    private static final Set<String> OWN_FILES = Set.of(LOCK, "slotkeeper.log", MANIFEST, MANIFEST + ".new");
 
     private final Path root;
-    private final boolean temporary;
     private final FileChannel lock;
 
-    private QuickstartDirectory(Path root, boolean temporary, FileChannel lock) {
+    /** The manifest's numbers by their keys, which are also the names of their flags. */
+    private final Map<String, Integer> layout = new LinkedHashMap<>();
+
+    private final QuickstartSettings settings;
+    private boolean formed;
+
+    private QuickstartDirectory(QuickstartSettings settings, Path root, FileChannel lock) {
+        this.settings = settings;
         this.root = root;
-        this.temporary = temporary;
         this.lock = lock;
+        layout.put("shards", settings.shards());
+        layout.put("replicas", settings.replicas());
+        layout.put("redis-port", settings.redisPort);
+        layout.put("coordinators", settings.coordinators);
     }
 
     /**
@@ -43,16 +61,14 @@ final class QuickstartDirectory implements AutoCloseable {
      *     cluster or an incomplete one
      */
     static QuickstartDirectory open(QuickstartSettings settings) {
-        Optional<Path> requested = Optional.ofNullable(settings.dataDir)
-                .map(dir -> dir.toAbsolutePath().normalize());
-        Path root = requested.orElse(null);
+        Path root = settings.dataDir == null
+                ? null
+                : settings.dataDir.toAbsolutePath().normalize();
         try {
-            root = requested.isPresent()
-                    ? Files.createDirectories(requested.get())
-                    : Files.createTempDirectory("slotkeeper-quickstart-");
-            QuickstartDirectory directory = new QuickstartDirectory(root, requested.isEmpty(), lock(root));
+            root = root == null ? Files.createTempDirectory("slotkeeper-quickstart-") : Files.createDirectories(root);
+            QuickstartDirectory directory = new QuickstartDirectory(settings, root, lock(root));
             try {
-                directory.prepare(settings);
+                directory.prepare();
                 return directory;
             } catch (CommandFailure | IOException e) {
                 directory.close();
@@ -70,7 +86,7 @@ final class QuickstartDirectory implements AutoCloseable {
 
     /** Returns whether the directory is deleted on close. */
     boolean isTemporary() {
-        return temporary;
+        return settings.dataDir == null;
     }
 
     /** Returns the directory for a coordinator's Raft log and snapshots. */
@@ -91,9 +107,9 @@ final class QuickstartDirectory implements AutoCloseable {
     /** Records that the cluster is formed. Later starts then require all of its files. */
     void markFormed() {
         try {
-            QuickstartManifest manifest = QuickstartManifest.read(root);
-            if (!manifest.formed()) {
-                manifest.asFormed().write(root);
+            if (!formed) {
+                formed = true;
+                writeManifest();
             }
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, errorMessage(root, e), e);
@@ -105,7 +121,7 @@ final class QuickstartDirectory implements AutoCloseable {
     public void close() {
         try {
             lock.close();
-            if (temporary) {
+            if (isTemporary()) {
                 RedisDirectory.deleteTree(root);
             }
         } catch (IOException e) {
@@ -115,24 +131,69 @@ final class QuickstartDirectory implements AutoCloseable {
         }
     }
 
-    private void prepare(QuickstartSettings settings) throws IOException {
-        QuickstartManifest requested = new QuickstartManifest(
-                settings.shards(),
-                settings.replicas(),
-                settings.redisPort,
-                settings.coordinators,
-                settings.standalone,
-                false);
-        if (Files.exists(root.resolve(QuickstartManifest.FILE))) {
-            QuickstartManifest stored = QuickstartManifest.read(root);
-            stored.requireSame(requested, root);
-            if (stored.formed()) {
-                requireComplete(settings);
+    private void prepare() throws IOException {
+        if (Files.exists(root.resolve(MANIFEST))) {
+            readManifest();
+            if (formed) {
+                requireComplete();
             }
-            return;
+        } else {
+            requireEmpty();
+            writeManifest();
         }
-        requireEmpty();
-        requested.write(root);
+    }
+
+    private void writeManifest() throws IOException {
+        StringBuilder text = new StringBuilder("# Written by slotkeeper quickstart: do not edit.\n");
+        layout.forEach((key, number) -> text.append(key + ": " + number + "\n"));
+        text.append("standalone: " + settings.standalone + "\nformed: " + formed + "\n");
+        Path partial = Files.writeString(root.resolve(MANIFEST + ".new"), text);
+        Files.move(partial, root.resolve(MANIFEST), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Reads the manifest, and checks that the requested cluster has the same layout. */
+    private void readManifest() {
+        Map<String, Integer> stored = new LinkedHashMap<>();
+        boolean standalone;
+        try {
+            ConfigFile content = ConfigFile.read(root.resolve(MANIFEST));
+            layout.keySet().forEach(key -> stored.put(key, Integer.parseInt(text(content, key))));
+            // Release 0.2 did not write this key.
+            standalone =
+                    content.entries().containsKey("standalone") && Boolean.parseBoolean(text(content, "standalone"));
+            formed = Boolean.parseBoolean(text(content, "formed"));
+        } catch (IllegalArgumentException | CommandFailure e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    root.resolve(MANIFEST) + " is damaged (" + e.getMessage()
+                            + "): it must contain shards, replicas, redis-port,"
+                            + " coordinators and formed. Restore it from a backup, or delete " + root
+                            + " to start a new, empty cluster.",
+                    e);
+        }
+        if (standalone != settings.standalone) {
+            String advice = standalone
+                    ? " holds a group without cluster mode. Start it with --standalone"
+                    : " holds a cluster. Start it without --standalone";
+            throw new CommandFailure(ExitCode.FAILED, root + advice + ", or choose another --data-dir.");
+        }
+        stored.forEach((key, number) -> {
+            if (!number.equals(layout.get(key))) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "--" + key + " is " + layout.get(key) + ", but the cluster in " + root + " was created with "
+                                + number + ", which cannot be changed. Start it with --" + key + " " + number
+                                + ", or choose another --data-dir.");
+            }
+        });
+    }
+
+    private static String text(ConfigFile content, String key) {
+        ConfigFile.Entry entry = content.entries().get(key);
+        if (entry == null) {
+            throw new IllegalArgumentException("\"" + key + "\" is missing");
+        }
+        return entry.value();
     }
 
     private void requireEmpty() throws IOException {
@@ -143,14 +204,14 @@ final class QuickstartDirectory implements AutoCloseable {
             if (unrelated.isPresent()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        root + " contains " + unrelated.get().getFileName() + ", but no " + QuickstartManifest.FILE
+                        root + " contains " + unrelated.get().getFileName() + ", but no " + MANIFEST
                                 + ", so it is not a complete quickstart data directory. Restore "
-                                + QuickstartManifest.FILE + ", or choose an empty or new --data-dir.");
+                                + MANIFEST + ", or choose an empty or new --data-dir.");
             }
         }
     }
 
-    private void requireComplete(QuickstartSettings settings) {
+    private void requireComplete() {
         for (int i = 1; i <= settings.coordinators; i++) {
             requireContent(coordinator("c" + i), "the Raft log of coordinator c" + i);
         }

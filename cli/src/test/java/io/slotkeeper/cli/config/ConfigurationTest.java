@@ -64,7 +64,7 @@ class ConfigurationTest {
         assertThat(new Cli(Map.of(), new DefaultLauncher())
                         .commandLine().getSubcommands().values().stream()
                                 .flatMap(command -> command.getCommandSpec().options().stream())
-                                .filter(option -> SettingNames.isSetting(option)
+                                .filter(option -> ConfiguredDefaults.isSetting(option)
                                         && option.arity().max() == 0))
                 .isNotEmpty()
                 .allSatisfy(option -> assertThat(option.fallbackValue())

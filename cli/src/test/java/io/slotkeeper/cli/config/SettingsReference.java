@@ -86,7 +86,7 @@ public final class SettingsReference {
     }
 
     private static Stream<OptionSpec> settings(CommandSpec command) {
-        return command.options().stream().filter(option -> SettingNames.isSetting(option) && !option.hidden());
+        return command.options().stream().filter(option -> ConfiguredDefaults.isSetting(option) && !option.hidden());
     }
 
     private static String settingItem(OptionSpec option) {

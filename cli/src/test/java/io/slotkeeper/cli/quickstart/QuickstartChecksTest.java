@@ -77,10 +77,29 @@ class QuickstartChecksTest {
     @Test
     void aTruncatedManifestIsRefused() throws IOException {
         QuickstartDirectory.open(settings(1)).close();
-        Files.writeString(root().resolve(QuickstartManifest.FILE), "shards: 1\nrepl");
+        Files.writeString(root().resolve(QuickstartDirectory.MANIFEST), "shards: 1\nrepl");
         assertThatThrownBy(() -> QuickstartDirectory.open(settings(1)))
                 .hasMessageContaining("quickstart.yaml is damaged")
                 .hasMessageContaining("Restore it from a backup");
+    }
+
+    @Test
+    void theModeOfADirectoryCannotChange() throws IOException {
+        QuickstartDirectory.open(settings(1, "--standalone")).close();
+        assertThatThrownBy(() -> QuickstartDirectory.open(settings(1)))
+                .hasMessageContaining("Start it with --standalone");
+        Files.delete(root().resolve(QuickstartDirectory.MANIFEST));
+        QuickstartDirectory.open(settings(1)).close();
+        assertThatThrownBy(() -> QuickstartDirectory.open(settings(1, "--standalone")))
+                .hasMessageContaining("Start it without --standalone");
+    }
+
+    @Test
+    void theManifestOfAnEarlierReleaseDescribesACluster() throws IOException {
+        Files.writeString(
+                Files.createDirectories(root()).resolve(QuickstartDirectory.MANIFEST),
+                "shards: 1\nreplicas: 0\nredis-port: " + redisPort + "\ncoordinators: 1\nformed: false\n");
+        QuickstartDirectory.open(settings(1)).close();
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.slotkeeper.coordinator.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.local.FreePorts;
-import io.slotkeeper.local.JavaCommand;
+import io.slotkeeper.testkit.JavaCommand;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;

@@ -17,11 +17,6 @@ public final class HashTags {
         return TAGS[slot];
     }
 
-    /** Returns the slot of a key. */
-    public static int slotOf(String key) {
-        return KeySlot.of(key);
-    }
-
     private static String[] computeTags() {
         String[] tags = new String[KeySlot.SLOTS];
         int missing = tags.length;

@@ -25,12 +25,9 @@ public class LocalServer implements AutoCloseable {
     private static final int PING_TIMEOUT_MILLIS = 2000;
     private static final long POLL_NANOS = 2_000_000;
 
-    private final RedisBinary binary;
+    protected final RedisBinary binary;
     private final RedisServerOptions options;
     private volatile Process process;
-
-    /** Whether the latest process was sent SIGKILL and its exit has not been awaited yet. */
-    private volatile boolean killed;
 
     /** Creates the server without starting it or writing any file. */
     public LocalServer(RedisBinary binary, RedisServerOptions options) {
@@ -39,17 +36,13 @@ public class LocalServer implements AutoCloseable {
     }
 
     /**
-     * Writes redis.conf and starts the process, after waiting for a killed predecessor to exit. Returns before the
-     * server accepts commands.
+     * Writes redis.conf and starts the process. Returns before the server accepts commands.
      *
      * @throws RedisProcessException if a port is in use, the directory is not writable, or the binary cannot be run
      * @throws IllegalStateException if the server is already running
      */
     public synchronized LocalServer start() {
-        if (killed) {
-            awaitExit();
-            killed = false;
-        }
+
         if (isAlive()) {
             throw new IllegalStateException("redis-server on port " + port() + " is already running, pid " + pid());
         }
@@ -105,11 +98,6 @@ public class LocalServer implements AutoCloseable {
         return options;
     }
 
-    /** Returns the server's binary. */
-    public RedisBinary binary() {
-        return binary;
-    }
-
     /** Returns the client port. */
     public int port() {
         return options.port();
@@ -133,18 +121,6 @@ public class LocalServer implements AutoCloseable {
     /** Completes with the exit code of the latest process, which is 128 + the signal number if a signal killed it. */
     public CompletableFuture<Integer> onExit() {
         return started().onExit().thenApply(Process::exitValue);
-    }
-
-    /**
-     * Sends SIGKILL and returns immediately.
-     *
-     * @return {@link System#nanoTime()} just before the signal was sent
-     */
-    public long kill9() {
-        long now = System.nanoTime();
-        started().destroyForcibly();
-        killed = true;
-        return now;
     }
 
     /** Stops the process with SIGTERM, and with SIGKILL after 5 s. Does nothing if the process is not running. */
@@ -195,7 +171,7 @@ public class LocalServer implements AutoCloseable {
         }
     }
 
-    private Process started() {
+    protected final Process started() {
         Process current = process;
         if (current == null) {
             throw new IllegalStateException("redis-server on port " + port() + " was never started: call start()");

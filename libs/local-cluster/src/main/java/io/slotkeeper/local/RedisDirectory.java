@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists and deletes the files of one Redis node. */
+/** Deletes the files of Redis nodes, and quotes their logs. */
 public final class RedisDirectory {
     private static final int LOG_LINES = 8;
 
@@ -21,20 +21,6 @@ public final class RedisDirectory {
     private static final int DELETE_ATTEMPTS = 10;
 
     private RedisDirectory() {}
-
-    /** Deletes only the RDB and AOF files. The AOF is one file in Redis 6.2, and a directory since Redis 7. */
-    public static void deleteData(Path directory) {
-        data(directory).forEach(RedisDirectory::deleteTree);
-    }
-
-    /** Returns the RDB files and the AOF file or directory. */
-    public static List<Path> data(Path directory) {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(RedisDirectory::isData).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("The data in " + directory + " cannot be listed", e);
-        }
-    }
 
     /** Deletes a file, or a directory with its contents. */
     public static void deleteTree(Path root) {
@@ -76,10 +62,5 @@ public final class RedisDirectory {
         } catch (IOException e) {
             return "(unreadable: " + e.getMessage() + ")";
         }
-    }
-
-    private static boolean isData(Path file) {
-        String name = file.getFileName().toString();
-        return name.endsWith(".rdb") || name.endsWith(".aof") || name.equals("appendonlydir");
     }
 }

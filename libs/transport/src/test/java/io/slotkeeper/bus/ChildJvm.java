@@ -1,6 +1,6 @@
 package io.slotkeeper.bus;
 
-import io.slotkeeper.local.JavaCommand;
+import io.slotkeeper.testkit.JavaCommand;
 import io.slotkeeper.testkit.Signals;
 import java.io.BufferedReader;
 import java.io.IOException;

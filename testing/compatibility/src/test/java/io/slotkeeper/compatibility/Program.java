@@ -3,14 +3,15 @@ package io.slotkeeper.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.slotkeeper.local.JavaCommand;
 import io.slotkeeper.local.ProcessReaper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A child process whose output goes to a log file in the work directory. */
@@ -37,8 +38,13 @@ final class Program implements AutoCloseable {
 
     /** Starts a JVM. The arguments are further JVM options, the main class and its arguments. */
     static Program java(String name, String classPath, String... arguments) throws IOException {
-        List<String> command = JavaCommand.base();
-        command.addAll(JavaCommand.withoutWarnings());
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow"));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> option.startsWith("-XX:StackShadowPages="))
+                .forEach(command::add);
         command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx384m", "-cp", classPath));
         command.addAll(List.of(arguments));
         return start(name, command);

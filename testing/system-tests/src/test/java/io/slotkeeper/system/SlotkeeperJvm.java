@@ -1,7 +1,7 @@
 package io.slotkeeper.system;
 
-import io.slotkeeper.local.JavaCommand;
 import io.slotkeeper.local.ProcessReaper;
+import io.slotkeeper.testkit.JavaCommand;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

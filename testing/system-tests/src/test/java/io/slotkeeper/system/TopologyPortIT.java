@@ -12,6 +12,7 @@ import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import io.slotkeeper.client.Coordinators;
 import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.client.jedis.JedisAdapter;
+import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.testkit.RedisProbe;
 import java.io.IOException;
@@ -45,7 +46,7 @@ class TopologyPortIT {
         String key = KEYS.get(0);
         assertThat(redisCli(cluster, "-c", "SET", key, "by hand")).contains("OK");
         assertThat(redisCli(cluster, "-c", "GET", key)).contains("by hand");
-        assertThat(redisCli(cluster, "GET", key)).startsWith("MOVED " + HashTags.slotOf(key) + " ");
+        assertThat(redisCli(cluster, "GET", key)).startsWith("MOVED " + KeySlot.of(key) + " ");
         ClusterChecks.assertCleanForRedisCli(cluster, cluster.coordinators().topology("c1"));
     }
 

@@ -10,20 +10,30 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** A local server that tests can reach with Jedis, also over TLS, and can freeze and restart. */
 public final class RedisServer extends LocalServer {
+    /** Whether the latest process was sent SIGKILL and its exit has not been awaited yet. */
+    private volatile boolean killed;
+
     /** Creates the server without starting it or writing any file. */
     public RedisServer(RedisBinary binary, RedisServerOptions options) {
         super(binary, options);
     }
 
+    /** Waits for a killed predecessor to exit first. */
     @Override
     public synchronized RedisServer start() {
+        if (killed) {
+            killAndWait();
+            killed = false;
+        }
         super.start();
         return this;
     }
@@ -37,6 +47,22 @@ public final class RedisServer extends LocalServer {
     /** Returns the client address. */
     public HostAndPort address() {
         return new HostAndPort(options().endpoint().bind(), port());
+    }
+
+    /**
+     * Sends SIGKILL and returns immediately.
+     *
+     * @return {@link System#nanoTime()} just before the signal was sent
+     */
+    public long kill9() {
+        long now = System.nanoTime();
+        started().destroyForcibly();
+        killed = true;
+        return now;
+    }
+
+    public RedisBinary binary() {
+        return binary;
     }
 
     /** Freezes the process (SIGSTOP). Its sockets stay open, but it does not answer. */
@@ -83,7 +109,7 @@ public final class RedisServer extends LocalServer {
      */
     public synchronized RedisServer restartEmpty() {
         killAndWait();
-        RedisDirectory.deleteData(options().directory());
+        deleteData(options().directory());
         return start();
     }
 
@@ -118,5 +144,24 @@ public final class RedisServer extends LocalServer {
             // shows the log.
             return false;
         }
+    }
+
+    /** Deletes only the RDB and AOF files. The AOF is one file in Redis 6.2, and a directory since Redis 7. */
+    public static void deleteData(Path directory) {
+        data(directory).forEach(RedisDirectory::deleteTree);
+    }
+
+    /** Returns the RDB files and the AOF file or directory. */
+    public static List<Path> data(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(RedisServer::isData).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("The data in " + directory + " cannot be listed", e);
+        }
+    }
+
+    private static boolean isData(Path file) {
+        String name = file.getFileName().toString();
+        return name.endsWith(".rdb") || name.endsWith(".aof") || name.equals("appendonlydir");
     }
 }

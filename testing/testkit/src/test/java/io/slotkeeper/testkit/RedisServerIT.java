@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.local.FreePorts;
-import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisProcessException;
 import io.slotkeeper.local.RedisServerOptions;
@@ -217,7 +217,7 @@ class RedisServerIT {
 
     private String write(String key, String value) {
         try (RedisProbe probe = new RedisProbe(server.address())) {
-            probe.command("CLUSTER", "ADDSLOTS", Integer.toString(HashTags.slotOf(key)));
+            probe.command("CLUSTER", "ADDSLOTS", Integer.toString(KeySlot.of(key)));
             await().atMost(TIMEOUT)
                     .until(() -> probe.clusterInfo("cluster_state").equals("ok"));
             probe.command("SET", key, value);

@@ -1,6 +1,7 @@
 package io.slotkeeper.simulation.comparison;
 
 import io.slotkeeper.local.RedisDirectory;
+import io.slotkeeper.testkit.RedisServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -43,12 +44,12 @@ final class DataFiles {
     }
 
     void clear() {
-        RedisDirectory.deleteData(directory);
+        RedisServer.deleteData(directory);
     }
 
     private static void copyData(Path from, Path to) throws IOException {
         Files.createDirectories(to);
-        for (Path root : RedisDirectory.data(from)) {
+        for (Path root : RedisServer.data(from)) {
             for (Path file : tree(root)) {
                 Path target = to.resolve(from.relativize(file));
                 if (Files.isDirectory(file)) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.testkit.check;
 
+import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.RedisConnections;
@@ -234,7 +235,7 @@ public final class CheckingClient implements AutoCloseable {
 
         /** Returns the reply: {@link #NIL} for nil, and empty if the request failed. */
         private Optional<Object> sendOnce(String key, String... words) {
-            int slot = HashTags.slotOf(key);
+            int slot = KeySlot.of(key);
             HostAndPort node = owners.getOrDefault(slot, nodes.get(random.nextInt(nodes.size())));
             boolean asking = false;
             for (int i = 0; i < REDIRECTIONS; i++) {

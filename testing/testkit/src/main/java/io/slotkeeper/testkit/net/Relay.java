@@ -1,7 +1,7 @@
 package io.slotkeeper.testkit.net;
 
-import io.slotkeeper.local.JavaCommand;
 import io.slotkeeper.local.ProcessReaper;
+import io.slotkeeper.testkit.JavaCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.slotkeeper.local;
+package io.slotkeeper.testkit;
 
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
