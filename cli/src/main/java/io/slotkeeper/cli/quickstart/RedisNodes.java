@@ -2,8 +2,8 @@ package io.slotkeeper.cli.quickstart;
 
 import io.slotkeeper.local.LocalServer;
 import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.local.RedisConf;
 import io.slotkeeper.local.RedisProcessException;
-import io.slotkeeper.local.RedisServerOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,13 +48,14 @@ final class RedisNodes implements AutoCloseable {
         this.scheduler = scheduler;
         this.messages = messages;
         for (QuickstartSettings.Member member : settings.members()) {
-            RedisServerOptions cluster = RedisServerOptions.in(directory.node(member.port()), member.port())
-                    .withBootGuard(true)
-                    .withPersistence(!directory.isTemporary());
-            RedisServerOptions options = settings.standalone ? cluster.withoutClusterMode() : cluster;
             servers.add(new LocalServer(
                     binary,
-                    settings.access.password().map(options::withPassword).orElse(options)));
+                    RedisConf.guarded(
+                            directory.node(member.port()),
+                            member.port(),
+                            !settings.standalone,
+                            settings.access.password(),
+                            !directory.isTemporary())));
         }
     }
 

@@ -26,13 +26,13 @@ public class LocalServer implements AutoCloseable {
     private static final long POLL_NANOS = 2_000_000;
 
     protected final RedisBinary binary;
-    private final RedisServerOptions options;
+    private final RedisConf conf;
     private volatile Process process;
 
     /** Creates the server without starting it or writing any file. */
-    public LocalServer(RedisBinary binary, RedisServerOptions options) {
+    public LocalServer(RedisBinary binary, RedisConf conf) {
         this.binary = binary;
-        this.options = options;
+        this.conf = conf;
     }
 
     /**
@@ -47,26 +47,26 @@ public class LocalServer implements AutoCloseable {
             throw new IllegalStateException("redis-server on port " + port() + " is already running, pid " + pid());
         }
         requireFree(port(), "port");
-        if (options.clusterMode()) {
+        if (conf.clusterMode()) {
             requireFree(port() + FreePorts.BUS_OFFSET, "cluster bus port");
         }
         try {
-            Files.createDirectories(options.directory());
-            Path conf = RedisConf.write(options);
-            List<String> command = new ArrayList<>(options.endpoint().enter());
-            command.addAll(List.of(binary.path().toString(), conf.toString()));
-            command.addAll(RedisConf.arguments(options));
-            if (options.bootGuard()) {
+            Files.createDirectories(conf.directory());
+            Path file = conf.write();
+            List<String> command = new ArrayList<>(conf.enter());
+            command.addAll(List.of(binary.path().toString(), file.toString()));
+            command.addAll(conf.arguments());
+            if (conf.bootGuard()) {
                 command.addAll(binary.vectorSetArguments());
             }
             process = ProcessReaper.start(new ProcessBuilder(command)
-                    .directory(options.directory().toFile())
+                    .directory(conf.directory().toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(output().toFile())));
             return this;
         } catch (IOException e) {
             throw new RedisProcessException(
-                    "redis-server cannot be started in " + options.directory() + ": " + e
+                    "redis-server cannot be started in " + conf.directory() + ": " + e
                             + ". Check that the directory is writable and " + binary.path() + " can be run.",
                     e);
         }
@@ -93,14 +93,9 @@ public class LocalServer implements AutoCloseable {
         return this;
     }
 
-    /** Returns the server's options. */
-    public RedisServerOptions options() {
-        return options;
-    }
-
     /** Returns the client port. */
     public int port() {
-        return options.port();
+        return conf.port();
     }
 
     /**
@@ -181,10 +176,9 @@ public class LocalServer implements AutoCloseable {
 
     /** Returns whether the server answers {@code PING}. This implementation does not support TLS. */
     protected boolean answersPing() {
-        try (RespClient client =
-                RespClient.connect(options.endpoint().bind(), port(), PING_TIMEOUT_MILLIS, Optional.empty())) {
-            if (options.password().isPresent()) {
-                client.login(Optional.empty(), options.password().get());
+        try (RespClient client = RespClient.connect(conf.bind(), port(), PING_TIMEOUT_MILLIS, Optional.empty())) {
+            if (conf.password().isPresent()) {
+                client.login(Optional.empty(), conf.password().get());
             }
             return client.call("PING").text().equals("PONG");
         } catch (IOException e) {
@@ -194,10 +188,10 @@ public class LocalServer implements AutoCloseable {
     }
 
     private void requireFree(int requiredPort, String name) {
-        if (options.endpoint().enter().isEmpty() && !awaitFree(requiredPort)) {
+        if (conf.enter().isEmpty() && !awaitFree(requiredPort)) {
             throw new RedisProcessException("The " + name + " " + requiredPort + " (Redis port " + port()
-                    + ") is taken on " + options.endpoint().bind() + ". "
-                    + (options.clusterMode() ? "A node needs its port and port + " + FreePorts.BUS_OFFSET + ". " : "")
+                    + ") is taken on " + conf.bind() + ". "
+                    + (conf.clusterMode() ? "A node needs its port and port + " + FreePorts.BUS_OFFSET + ". " : "")
                     + "Stop the process that listens there, or choose another port.");
         }
     }
@@ -209,7 +203,7 @@ public class LocalServer implements AutoCloseable {
      */
     private boolean awaitFree(int requiredPort) {
         long deadline = System.nanoTime() + (process == null ? 0 : FORK_TIMEOUT.toNanos());
-        while (!FreePorts.isFree(options.endpoint().bind(), requiredPort)) {
+        while (!FreePorts.isFree(conf.bind(), requiredPort)) {
             if (System.nanoTime() - deadline >= 0) {
                 return false;
             }
@@ -219,10 +213,10 @@ public class LocalServer implements AutoCloseable {
     }
 
     private Path output() {
-        return options.directory().resolve("redis-output.log");
+        return conf.directory().resolve("redis-output.log");
     }
 
     private String logTail() {
-        return RedisDirectory.logTail(List.of(options.directory().resolve("redis.log"), output()));
+        return RedisDirectory.logTail(List.of(conf.directory().resolve("redis.log"), output()));
     }
 }

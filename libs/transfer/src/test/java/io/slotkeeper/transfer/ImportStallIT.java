@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.local.RedisBinary;
-import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.RedisServerOptions;
 import io.slotkeeper.transfer.backup.RestoreTarget;
 import io.slotkeeper.transfer.importer.Databases;
 import io.slotkeeper.transfer.importer.Import;

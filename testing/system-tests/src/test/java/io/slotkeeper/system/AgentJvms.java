@@ -1,9 +1,9 @@
 package io.slotkeeper.system;
 
 import io.slotkeeper.local.FreePorts;
-import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.RedisServerOptions;
 import io.slotkeeper.testkit.net.TestNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;

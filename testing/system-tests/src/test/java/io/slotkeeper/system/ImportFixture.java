@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisBinary;
-import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.RedisServerOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;

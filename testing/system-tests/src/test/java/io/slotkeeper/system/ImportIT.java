@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisBinary;
-import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.HalfMigratedSlot;
 import io.slotkeeper.testkit.NativeCluster;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.RedisServerOptions;
 import io.slotkeeper.testkit.check.SlotData;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import static io.slotkeeper.system.ClusterRestView.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.local.FreePorts;
-import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.RedisServerOptions;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

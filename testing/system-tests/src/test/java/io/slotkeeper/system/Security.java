@@ -1,9 +1,9 @@
 package io.slotkeeper.system;
 
 import io.slotkeeper.local.RedisBinary;
-import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.Certificates;
 import io.slotkeeper.testkit.Login;
+import io.slotkeeper.testkit.RedisServerOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.slotkeeper.system;
 
 import io.slotkeeper.local.RedisBinary;
-import io.slotkeeper.local.RedisServerOptions;
+import io.slotkeeper.testkit.RedisServerOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

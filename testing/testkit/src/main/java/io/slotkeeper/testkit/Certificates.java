@@ -1,6 +1,5 @@
 package io.slotkeeper.testkit;
 
-import io.slotkeeper.local.RedisServerOptions;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,6 @@ import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisDirectory;
 import io.slotkeeper.local.RedisProcessException;
-import io.slotkeeper.local.RedisServerOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package io.slotkeeper.testkit;
 
-import io.slotkeeper.local.RedisServerOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

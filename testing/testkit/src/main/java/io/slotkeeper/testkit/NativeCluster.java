@@ -2,7 +2,6 @@ package io.slotkeeper.testkit;
 
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisProcessException;
-import io.slotkeeper.local.RedisServerOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,6 @@ import io.slotkeeper.local.LocalServer;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisDirectory;
 import io.slotkeeper.local.RedisProcessException;
-import io.slotkeeper.local.RedisServerOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,12 +18,19 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** A local server that tests can reach with Jedis, also over TLS, and can freeze and restart. */
 public final class RedisServer extends LocalServer {
+    private final RedisServerOptions options;
+
     /** Whether the latest process was sent SIGKILL and its exit has not been awaited yet. */
     private volatile boolean killed;
 
     /** Creates the server without starting it or writing any file. */
     public RedisServer(RedisBinary binary, RedisServerOptions options) {
-        super(binary, options);
+        super(binary, options.conf());
+        this.options = options;
+    }
+
+    public RedisServerOptions options() {
+        return options;
     }
 
     /** Waits for a killed predecessor to exit first. */

@@ -2,7 +2,6 @@ package io.slotkeeper.testkit;
 
 import io.slotkeeper.local.ProcessReaper;
 import io.slotkeeper.local.RedisBinary;
-import io.slotkeeper.local.RedisServerOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

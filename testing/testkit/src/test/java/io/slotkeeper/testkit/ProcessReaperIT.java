@@ -9,7 +9,6 @@ import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.ProcessReaper;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisProcessException;
-import io.slotkeeper.local.RedisServerOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

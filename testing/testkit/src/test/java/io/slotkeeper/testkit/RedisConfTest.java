@@ -3,8 +3,6 @@ package io.slotkeeper.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slotkeeper.local.RedisConf;
-import io.slotkeeper.local.RedisServerOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -17,7 +15,7 @@ class RedisConfTest {
 
     @Test
     void defaultsAreWhatSlotkeeperRequires() {
-        assertThat(RedisConf.lines(RedisServerOptions.in(directory, 7000)))
+        assertThat(RedisServerOptions.in(directory, 7000).conf().lines())
                 .contains(
                         "cluster-enabled yes",
                         "cluster-node-timeout 15000",
@@ -35,7 +33,7 @@ class RedisConfTest {
     @Test
     void withTlsThereIsNoOtherPort() {
         Certificates files = new Certificates(Path.of("/t/ca"), Path.of("/t/node"), Path.of("/t/key"), null);
-        assertThat(RedisConf.lines(RedisServerOptions.in(directory, 7000).withTls(files)))
+        assertThat(RedisServerOptions.in(directory, 7000).withTls(files).conf().lines())
                 .contains("port 0", "tls-port 7000", "tls-cluster yes", "tls-replication yes")
                 .doesNotContain("port 7000");
     }
@@ -43,19 +41,25 @@ class RedisConfTest {
     @Test
     void protectedModeStaysOnWithAPasswordOrBeyondLoopback() {
         RedisServerOptions options = RedisServerOptions.in(directory, 7000);
-        assertThat(RedisConf.lines(options.withPassword("s"))).contains("protected-mode yes");
-        assertThat(RedisConf.lines(options.withBind("0.0.0.0"))).contains("protected-mode yes");
+        assertThat(options.withPassword("s").conf().lines()).contains("protected-mode yes");
+        assertThat(options.withBind("0.0.0.0").conf().lines()).contains("protected-mode yes");
     }
 
     @Test
     void withoutGuardNoSyncDelayIsWritten() {
-        assertThat(RedisConf.lines(RedisServerOptions.in(directory, 7000).withSyncGuard(false)))
+        assertThat(RedisServerOptions.in(directory, 7000)
+                        .withSyncGuard(false)
+                        .conf()
+                        .lines())
                 .noneMatch(line -> line.startsWith("repl-diskless"));
     }
 
     @Test
     void theFileIsForItsOwnerOnlyAndQuotesThePassword() throws Exception {
-        Path file = RedisConf.write(RedisServerOptions.in(directory, 7000).withPassword("a\"b\\c"));
+        Path file = RedisServerOptions.in(directory, 7000)
+                .withPassword("a\"b\\c")
+                .conf()
+                .write();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         assertThat(file).content().contains("requirepass \"a\\\"b\\\\c\"");

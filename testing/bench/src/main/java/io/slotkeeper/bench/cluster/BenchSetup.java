@@ -2,7 +2,7 @@ package io.slotkeeper.bench.cluster;
 
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.local.RedisBinary;
-import io.slotkeeper.local.RedisServerOptions;
+import io.slotkeeper.testkit.RedisServerOptions;
 import java.util.List;
 
 /**

@@ -2,8 +2,8 @@ package io.slotkeeper.bench.cluster;
 
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.local.FreePorts;
-import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.RedisServerOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

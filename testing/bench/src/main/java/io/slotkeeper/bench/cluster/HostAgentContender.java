@@ -1,8 +1,8 @@
 package io.slotkeeper.bench.cluster;
 
 import io.slotkeeper.local.FreePorts;
-import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.RedisServerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

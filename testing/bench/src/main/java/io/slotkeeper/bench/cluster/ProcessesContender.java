@@ -1,8 +1,8 @@
 package io.slotkeeper.bench.cluster;
 
 import io.slotkeeper.local.RedisBinary;
-import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.RedisServerOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.slotkeeper.bench.cluster;
 
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.ProcessReaper;
-import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.RedisServerOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

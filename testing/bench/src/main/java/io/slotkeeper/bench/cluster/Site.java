@@ -1,6 +1,6 @@
 package io.slotkeeper.bench.cluster;
 
-import io.slotkeeper.local.RedisServerOptions;
+import io.slotkeeper.testkit.RedisServerOptions;
 import io.slotkeeper.testkit.net.Host;
 import io.slotkeeper.testkit.net.Impairment;
 import io.slotkeeper.testkit.net.TestNetwork;

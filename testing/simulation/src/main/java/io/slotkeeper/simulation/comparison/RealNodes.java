@@ -1,8 +1,8 @@
 package io.slotkeeper.simulation.comparison;
 
 import io.slotkeeper.local.RedisBinary;
-import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.LocalRedisGroup;
+import io.slotkeeper.testkit.RedisServerOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.slotkeeper.simulation.comparison;
 
-import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.LocalRedisGroup;
+import io.slotkeeper.testkit.RedisServerOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;

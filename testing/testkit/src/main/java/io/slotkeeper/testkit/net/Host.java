@@ -1,6 +1,6 @@
 package io.slotkeeper.testkit.net;
 
-import io.slotkeeper.local.RedisServerOptions;
+import io.slotkeeper.testkit.RedisServerOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

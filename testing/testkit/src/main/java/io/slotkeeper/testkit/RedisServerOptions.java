@@ -1,6 +1,9 @@
-package io.slotkeeper.local;
+package io.slotkeeper.testkit;
 
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.RedisConf;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -69,13 +72,7 @@ public record RedisServerOptions(
                     + ": the cluster bus needs port + " + FreePorts.BUS_OFFSET + ". Choose a lower port.");
         }
         extraLines = List.copyOf(extraLines);
-        Stream.concat(password.stream(), extraLines.stream())
-                .filter(text -> text.chars().anyMatch(c -> c == '\n' || c == '\r' || c == 0))
-                .findAny()
-                .ifPresent(text -> {
-                    throw new IllegalArgumentException(
-                            "A Redis password or configuration line contains a line break. Remove it.");
-                });
+        RedisConf.requireSingleLines(password, extraLines);
     }
 
     /** Returns the defaults: cluster mode, loopback address, no password, no persistence, sync guard on. */
@@ -214,6 +211,32 @@ public record RedisServerOptions(
                 bootGuard,
                 Stream.concat(extraLines.stream(), Stream.of(line)).toList(),
                 clusterMode);
+    }
+
+    /** Returns the configuration of the process. */
+    public RedisConf conf() {
+        List<String> lines = new ArrayList<>();
+        endpoint.unixSocket()
+                .ifPresent(path -> lines.addAll(List.of("unixsocket " + RedisConf.quoted(path), "unixsocketperm 700")));
+        tls.ifPresent(files -> lines.addAll(List.of(
+                "tls-cluster yes",
+                "tls-replication yes",
+                "tls-ca-cert-file " + RedisConf.quoted(files.authority()),
+                "tls-cert-file " + RedisConf.quoted(files.certificate()),
+                "tls-key-file " + RedisConf.quoted(files.key()))));
+        lines.addAll(extraLines);
+        return new RedisConf(
+                directory,
+                endpoint.bind(),
+                port(),
+                tls.isPresent(),
+                endpoint.enter(),
+                clusterMode,
+                password,
+                persistent,
+                syncGuard,
+                bootGuard,
+                lines);
     }
 
     /** Omits the password and the extra lines, which may contain secrets. */
