@@ -96,6 +96,6 @@ final class FollowerRole {
         List<Node> nodes = List.copyOf(context.state().nodes().values());
         turn = (turn + 1) % nodes.size();
         // The loop processes the report in the reply, and the leader handles silent agents.
-        context.send(nodes.get(turn), "", 0, new AgentCommand.Report(), Long.MAX_VALUE, TIMEOUT_MILLIS, _ -> {});
+        context.ask(nodes.get(turn), new AgentCommand.Report(), TIMEOUT_MILLIS, _ -> {});
     }
 }

@@ -99,7 +99,7 @@ final class LeaderWarmUp {
         turn = (turn + 1) % nodes.size();
         commandPending = true;
         commandSentNanos = context.now().nanos();
-        context.send(nodes.get(turn), "", 0, new AgentCommand.Report(), Long.MAX_VALUE, TIMEOUT_MILLIS, this::onReply);
+        context.ask(nodes.get(turn), new AgentCommand.Report(), TIMEOUT_MILLIS, this::onReply);
     }
 
     private void onReply(CommandOutcome outcome) {

@@ -49,14 +49,7 @@ final class QuietAgents {
     void refresh(Shard shard) {
         shard.nodes().filter(this::isOutdated).forEach(node -> {
             if (asked.add(node.agent())) {
-                context.send(
-                        node,
-                        "",
-                        0,
-                        new AgentCommand.Report(),
-                        Long.MAX_VALUE,
-                        TIMEOUT_MILLIS,
-                        _ -> asked.remove(node.agent()));
+                context.ask(node, new AgentCommand.Report(), TIMEOUT_MILLIS, _ -> asked.remove(node.agent()));
             }
         });
     }

@@ -6,7 +6,6 @@ import io.slotkeeper.core.group.GroupNodes;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.NodeProblem;
@@ -85,7 +84,7 @@ record GroupSummary(ClusterModel context) {
     /** A removed node is no problem, but an operator who has started it again would wonder why it does not join. */
     private Optional<String> removalNotice(NodeStatus status) {
         return status.node()
-                .filter(node -> status.agentAlive() && new GroupMembership(context).isRemoved(node))
+                .filter(node -> status.agentAlive() && context.state().isRemoved(node.id()))
                 .map(node -> node.label() + " was removed from its group; stop it, or add it again with `slotkeeper"
                         + " add-replica --nodes " + node.agent() + "`.");
     }

@@ -111,7 +111,7 @@ record GroupWarnings(ClusterModel context) {
                 .map(ObservedNode::node)
                 .filter(node ->
                         group.state().isManaged() ? group.node(node.id()).isEmpty() : !node.equals(group.primary()))
-                .filter(node -> !membership.isRemoved(node) && membership.hasOwnData(node, group))
+                .filter(node -> !context.state().isRemoved(node.id()) && membership.hasOwnData(node, group))
                 .map(node -> node.label() + " " + membership.obstacle(node).orElseThrow() + ".");
     }
 
@@ -158,7 +158,7 @@ record GroupWarnings(ClusterModel context) {
         }
         long known = group.replicas().size()
                 + context.state().nodes().values().stream()
-                        .filter(node -> context.state().map().shardOf(node.id()).isEmpty())
+                        .filter(node -> !context.state().isMember(node.id()))
                         .filter(node ->
                                 new GroupMembership(context).namedBy(node).equals(Optional.of(group)))
                         .filter(node -> context.observed(node).isUpAs(NodeRole.REPLICA))

@@ -3,7 +3,6 @@ package io.slotkeeper.core.overview;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
-import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.membership.GroupMembership;
@@ -45,14 +44,11 @@ record NodeStatusBuilder(ClusterModel context) {
 
     private boolean isRemovedAndDown(AgentSession session) {
         AgentReport report = session.report();
-        return report.nodeState().filter(state -> isRemoved(state.id())).isPresent()
+        return report.nodeState()
+                        .filter(state -> context.state().isRemoved(state.id()))
+                        .isPresent()
                 && (report.process() == ProcessState.GONE
                         || !context.detector().isAlive(report.identity().name(), context.now()));
-    }
-
-    private boolean isRemoved(NodeId node) {
-        return context.state().membership().retired().contains(node)
-                && context.state().map().shardOf(node).isEmpty();
     }
 
     private NodeStatus registered(Node node, boolean gathering) {
@@ -83,7 +79,7 @@ record NodeStatusBuilder(ClusterModel context) {
                 note(observed, process, problem),
                 context.groupOf(node),
                 context.eligibility().isStandby(observed) ? 0 : observed.priority(),
-                isRemoved(node.id()),
+                context.state().isRemoved(node.id()),
                 observed.release());
     }
 
@@ -92,10 +88,7 @@ record NodeStatusBuilder(ClusterModel context) {
      * planned, so a node that knows others met them elsewhere, possibly under an earlier log of this cluster.
      */
     private static boolean belongsToOtherCluster(ObservedNode observed) {
-        return observed.isUp()
-                && observed.reportedState()
-                        .filter(nodeState -> nodeState.knownNodes() > 1)
-                        .isPresent();
+        return observed.isUp() && observed.reports(nodeState -> nodeState.knownNodes() > 1);
     }
 
     private NodeStatus unregistered(AgentSession session) {
@@ -153,7 +146,7 @@ record NodeStatusBuilder(ClusterModel context) {
     /** Returns why a node does not join the managed group that its agent names; empty if it does or is a member. */
     private String whyOutsideGroup(Node node) {
         GroupMembership groups = new GroupMembership(context);
-        if (!node.isStandalone() || context.state().map().shardOf(node.id()).isPresent()) {
+        if (!node.isStandalone() || context.state().isMember(node.id())) {
             return "";
         }
         return groups.namedBy(node)

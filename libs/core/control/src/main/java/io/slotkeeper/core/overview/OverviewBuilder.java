@@ -192,8 +192,7 @@ public record OverviewBuilder(
             return Stream.empty();
         }
         boolean spare = context.state().nodes().values().stream()
-                .anyMatch(node -> context.state().map().shardOf(node.id()).isEmpty()
-                        && Formation.isFresh(context.observed(node)));
+                .anyMatch(node -> !context.state().isMember(node.id()) && Formation.isFresh(context.observed(node)));
         return Stream.of("Shard " + shard.id() + " has no replica, so it becomes unavailable if "
                 + shard.primary().label() + " fails. "
                 + (spare ? "Add one" : "Start a new node and its agent, then add it") + " with `slotkeeper add-replica "

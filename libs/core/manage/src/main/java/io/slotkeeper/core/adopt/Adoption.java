@@ -4,7 +4,6 @@ import io.slotkeeper.core.declare.Declarations;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.loop.Responder;
-import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -46,6 +45,7 @@ import java.util.stream.Collectors;
  */
 public final class Adoption {
     static final long ADOPTION_TIMEOUT_MILLIS = 30_000;
+
     /**
      * How long the topology must be stable before the slot map follows. A native failover shows up in several
      * successive heartbeats.
@@ -135,14 +135,12 @@ public final class Adoption {
         if (!ensureNewGeneration()) {
             return;
         }
-        List<ObservedNode> unconfigured = nodesOfMap().stream()
+        List<ObservedNode> unconfigured = context.state().members().stream()
                 .map(context::observed)
                 // Skip nodes that are down: their replicas already leave failovers to Slotkeeper, and they are
                 // configured when they return.
                 .filter(s -> !s.isIn(ProcessState.GONE))
-                .filter(s -> s.reportedState()
-                        .filter(v -> s.isUp() && v.configured())
-                        .isEmpty())
+                .filter(s -> !s.reports(v -> s.isUp() && v.configured()))
                 .toList();
         if (unconfigured.isEmpty()) {
             enter(
@@ -180,7 +178,7 @@ public final class Adoption {
     public void onApplied(SlotMapRecord record) {
         if (record instanceof ManagementModeChanged changed) {
             if (changed.from() == ManagementMode.TAKING_OVER && changed.to() == ManagementMode.IN_CHARGE) {
-                declarations.takeOver(nodesOfMap());
+                declarations.takeOver(context.state().members());
             }
             modeSinceNanos = context.now().nanos();
             lastTopology = List.of();
@@ -254,9 +252,5 @@ public final class Adoption {
 
     List<ObservedNode> observedNodes() {
         return context.state().nodes().values().stream().map(context::observed).toList();
-    }
-
-    List<Node> nodesOfMap() {
-        return context.state().map().shards().stream().flatMap(Shard::nodes).toList();
     }
 }

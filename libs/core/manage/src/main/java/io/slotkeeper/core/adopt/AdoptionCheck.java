@@ -68,17 +68,13 @@ public final class AdoptionCheck {
 
     private static boolean isSpare(ObservedNode observed) {
         return observed.isUpAs(NodeRole.PRIMARY)
-                && observed.reportedState()
-                        .filter(v -> v.keys() == 0 && v.slots().isEmpty() && v.knownNodes() <= 1)
-                        .isPresent();
+                && observed.reports(v -> v.keys() == 0 && v.slots().isEmpty() && v.knownNodes() <= 1);
     }
 
     /** Returns a node that knows more nodes than have agents, if there is one. */
     public static Optional<ObservedNode> findNodeWithUnknownPeers(List<ObservedNode> observedNodes) {
         return observedNodes.stream()
-                .filter(s -> s.reportedState()
-                        .filter(v -> v.knownNodes() > observedNodes.size())
-                        .isPresent())
+                .filter(s -> s.reports(v -> v.knownNodes() > observedNodes.size()))
                 .findFirst();
     }
 

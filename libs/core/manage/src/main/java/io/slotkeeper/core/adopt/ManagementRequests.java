@@ -189,7 +189,7 @@ final class ManagementRequests {
                 throw new RefusedException(RefusalCode.ADOPTION_REFUSED, String.join(". ", problems));
             }
             String text = ManagementTexts.release(
-                    adoption.nodesOfMap().stream().map(context::observed).toList(), context.management());
+                    context.state().members().stream().map(context::observed).toList(), context.management());
             change(responder, dryRun, ManagementMode.HANDING_BACK, List.of(), "RELEASE_REQUESTED", text);
         }
     }

@@ -105,10 +105,6 @@ final class ReleaseCheck {
      * has had no replication link since its start.
      */
     private static boolean runsButCannotBePromoted(ObservedNode replica) {
-        return !replica.isDown()
-                && !(replica.isUp()
-                        && replica.reportedState()
-                                .filter(ReportedNodeState::synced)
-                                .isPresent());
+        return !replica.isDown() && !(replica.isUp() && replica.reports(ReportedNodeState::synced));
     }
 }

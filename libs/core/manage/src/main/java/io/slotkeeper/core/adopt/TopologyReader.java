@@ -138,8 +138,7 @@ public final class TopologyReader {
 
     /** A primary without slots, as {@code redis-cli --cluster add-node} makes it. */
     private boolean isNewMember(ObservedNode observed) {
-        return before.shardOf(observed.id()).isEmpty()
-                && observed.reportedState().filter(v -> v.knownNodes() > 1).isPresent();
+        return before.shardOf(observed.id()).isEmpty() && observed.reports(v -> v.knownNodes() > 1);
     }
 
     private static SlotSet slots(ObservedNode observed) {

@@ -105,7 +105,7 @@ final class DeclarationAgents {
     void send(Node node, Declared all, boolean trial, Consumer<CommandOutcome> callback) {
         Declared declared = groupOf(node).map(all::ofGroup).orElse(all);
         markHandled(node);
-        context.send(node, "", 0, new AgentCommand.Declare(declared, trial), Long.MAX_VALUE, TIMEOUT_MILLIS, callback);
+        context.ask(node, new AgentCommand.Declare(declared, trial), TIMEOUT_MILLIS, callback);
     }
 
     void markHandled(Node node) {

@@ -248,7 +248,8 @@ final class DeclarationRequest {
     private void proceed(Optional<String> value) {
         // Functions are loaded on a primary, and reach its replicas by replication.
         Node first = up.stream()
-                .filter(node -> !name.startsWith(Declared.FUNCTION) || isPrimary(node))
+                .filter(node ->
+                        !name.startsWith(Declared.FUNCTION) || context.state().isPrimary(node.id()))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(RefusalCode.WRONG_STATE, "no primary is up"));
         if (!request.dryRun()) {
@@ -260,11 +261,6 @@ final class DeclarationRequest {
         }
     }
 
-    private boolean isPrimary(Node node) {
-        return context.state().map().shards().stream()
-                .anyMatch(shard -> shard.primary().id().equals(node.id()));
-    }
-
     private void checkUser(String rules) {
         Node node = up.stream()
                 .filter(each -> answers.containsKey(each.id()))
@@ -272,7 +268,7 @@ final class DeclarationRequest {
                 .orElseThrow(() -> new RefusedException(
                         RefusalCode.WRONG_STATE, "no agent can validate the user, because none responds"));
         AgentCommand check = new AgentCommand.CheckUser(name.substring(Declared.USER.length()), rules);
-        context.send(node, "", 0, check, Long.MAX_VALUE, DeclarationAgents.TIMEOUT_MILLIS, outcome -> {
+        context.ask(node, check, DeclarationAgents.TIMEOUT_MILLIS, outcome -> {
             if (outcome.done()) {
                 done(name, " passes the checks. Nothing was changed.");
             } else if (outcome.stats().containsKey(AgentCommand.CheckUser.AGENT_USER)) {

@@ -24,7 +24,7 @@ record NodeInventory(NodeLocalConfig config, Map<String, Long> stats) {
         }
         int[] pending = {nodes.size()};
         for (Node node : nodes) {
-            context.send(node, "", 0, new AgentCommand.ReadLocalConfig(), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
+            context.ask(node, new AgentCommand.ReadLocalConfig(), TIMEOUT_MILLIS, outcome -> {
                 if (outcome.done()) {
                     answers.put(node.id(), new NodeInventory(NodeLocalConfig.ofText(outcome.text()), outcome.stats()));
                 }

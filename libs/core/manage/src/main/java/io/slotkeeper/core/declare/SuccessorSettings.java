@@ -4,6 +4,7 @@ import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -63,10 +64,9 @@ public final class SuccessorSettings {
         if (request instanceof MaintenanceRequest.Drain drain) {
             return new NodeNames(context)
                     .resolve(drain.node())
-                    .flatMap(node -> context.state()
-                            .map()
-                            .shardOf(node.id())
-                            .filter(shard -> shard.primary().id().equals(node.id())));
+                    .map(Node::id)
+                    .filter(context.state()::isPrimary)
+                    .flatMap(context.state().map()::shardOf);
         }
         return request instanceof PromotionRequest promotion && promotion.kind() == ElectionKind.SWITCHOVER
                 ? context.state().map().shard(promotion.shard())
@@ -120,17 +120,16 @@ public final class SuccessorSettings {
 
     private void send(Shard shard, ObservedNode node, Optional<ShardSettings> settings, Runnable then) {
         sentNanos.put(node.id(), context.now().nanos());
-        context.send(
-                node.node(), "", 0, new AgentCommand.Inherit(settings), Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
-                    if (outcome.done() && !outcome.text().isEmpty()) {
-                        context.recordEvent(
-                                Effect.ReportEvent.Level.INFO,
-                                shard.id(),
-                                "SETTINGS_INHERITED",
-                                "Replica " + node.name() + " now has " + outcome.text()
-                                        + ", because of the settings of its primary.");
-                    }
-                    then.run();
-                });
+        context.ask(node.node(), new AgentCommand.Inherit(settings), TIMEOUT_MILLIS, outcome -> {
+            if (outcome.done() && !outcome.text().isEmpty()) {
+                context.recordEvent(
+                        Effect.ReportEvent.Level.INFO,
+                        shard.id(),
+                        "SETTINGS_INHERITED",
+                        "Replica " + node.name() + " now has " + outcome.text()
+                                + ", because of the settings of its primary.");
+            }
+            then.run();
+        });
     }
 }

@@ -9,7 +9,6 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
-import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.plan.NaturalOrder;
 import io.slotkeeper.core.protocol.GroupReport;
@@ -66,7 +65,7 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
     private static boolean belongsTo(ClusterModel context, Node node, String name) {
         SlotMap map = context.state().map();
         boolean staysRemoved = map.shard(name).isPresent()
-                && new GroupMembership(context).isRemoved(node)
+                && context.state().isRemoved(node.id())
                 && !context.observed(node).isUpAs(NodeRole.REPLICA);
         return !staysRemoved
                 && map.shardOf(node.id())
@@ -181,7 +180,7 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
     }
 
     static boolean hasKeys(ObservedNode node) {
-        return node.reportedState().filter(state -> state.keys() > 0).isPresent();
+        return node.reports(state -> state.keys() > 0);
     }
 
     Shard asShard(long epoch, ShardState state, Node primary) {

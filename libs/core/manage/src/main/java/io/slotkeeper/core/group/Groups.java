@@ -175,10 +175,7 @@ public final class Groups {
 
     private static boolean isStillManaged(ObservedNode node) {
         return node.isUpWithState()
-                && (node.isGuarded()
-                        || node.reportedState()
-                                .filter(state -> state.configured() || state.fenced())
-                                .isPresent());
+                && (node.isGuarded() || node.reports(state -> state.configured() || state.fenced()));
     }
 
     private ClusterRelease releaseOf(Shard group) {

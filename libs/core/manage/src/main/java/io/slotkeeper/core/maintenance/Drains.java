@@ -38,7 +38,6 @@ public record Drains(LoopContext context) {
         if (node.id().equals(view.primary().id())) {
             return node.isUpAs(NodeRole.PRIMARY);
         }
-        return node.follows(view.primary().id())
-                && node.reportedState().filter(ReportedNodeState::synced).isPresent();
+        return node.follows(view.primary().id()) && node.reports(ReportedNodeState::synced);
     }
 }

@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Forms a cluster from the registered nodes. Plans the shards once enough usable nodes have registered, and marks a
@@ -182,20 +181,20 @@ public final class Formation {
 
     /** Slots are assigned only while a shard is forming. */
     private static boolean ownsItsSlots(ShardView view) {
-        return reports(
-                view.primary(), state -> state.slots().containsAll(view.shard().slots()));
+        return view.primary()
+                .reports(state -> state.slots().containsAll(view.shard().slots()));
     }
 
     private static boolean isConfigured(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
-                && !view.anyNode(node -> !node.isUp() || !reports(node, ReportedNodeState::configured))
+                && !view.anyNode(node -> !node.isUp() || !node.reports(ReportedNodeState::configured))
                 && !view.anyReplica(replica -> !isAttached(replica, view.primary()));
     }
 
     private static boolean isAttached(ObservedNode replica, ObservedNode primary) {
         return awaitsLease(primary)
-                ? reports(replica, state -> state.primary().equals(Optional.of(primary.id())))
-                : replica.follows(primary.id()) && reports(replica, ReportedNodeState::synced);
+                ? replica.reports(state -> state.primary().equals(Optional.of(primary.id())))
+                : replica.follows(primary.id()) && replica.reports(ReportedNodeState::synced);
     }
 
     /**
@@ -203,11 +202,8 @@ public final class Formation {
      * lease, which only a formed shard gets. Its replicas therefore sync after the shard has formed.
      */
     private static boolean awaitsLease(ObservedNode primary) {
-        return reports(
-                primary,
-                state -> state.fenced()
-                        && !state.isStandalone()
-                        && !state.slots().isEmpty());
+        return primary.reports(state ->
+                state.fenced() && !state.isStandalone() && !state.slots().isEmpty());
     }
 
     private boolean knowsAllOwners(ShardView view) {
@@ -216,10 +212,6 @@ public final class Formation {
             digest = ViewDigest.of(map);
             digestVersion = map.version();
         }
-        return !view.anyNode(node -> !reports(node, state -> state.clusterOk() && state.viewDigest() == digest));
-    }
-
-    private static boolean reports(ObservedNode node, Predicate<ReportedNodeState> condition) {
-        return node.reportedState().filter(condition).isPresent();
+        return !view.anyNode(node -> !node.reports(state -> state.clusterOk() && state.viewDigest() == digest));
     }
 }

@@ -49,12 +49,6 @@ public record GroupMembership(ClusterModel context) {
         return context.groupOf(node).flatMap(report -> context.state().map().shard(report.name()));
     }
 
-    /** Returns whether the operator has removed the node from its group. It then joins only on request. */
-    public boolean isRemoved(Node node) {
-        return context.state().map().shardOf(node.id()).isEmpty()
-                && context.state().membership().retired().contains(node.id());
-    }
-
     /** Returns why a node that is up cannot join its group now, as the rest of a sentence about the node. */
     public Optional<String> obstacle(Node node) {
         Optional<Shard> named = namedBy(node);
@@ -73,7 +67,8 @@ public record GroupMembership(ClusterModel context) {
             return Optional.empty();
         }
         return isUnused(node)
-                ? BootGuardCheck.ofNewNode(context.observed(node)).filter(problem -> !isRemoved(node))
+                ? BootGuardCheck.ofNewNode(context.observed(node))
+                        .filter(problem -> !context.state().isRemoved(node.id()))
                 : Optional.of(
                         "is connecting to the primary of group " + group.id() + ", and can join once it is in sync");
     }
@@ -94,15 +89,12 @@ public record GroupMembership(ClusterModel context) {
     boolean receivesStream(Node node, Shard group) {
         ObservedNode observed = context.observed(node);
         return observed.follows(group.primary().id())
-                || (observed.reportedState().filter(ReportedNodeState::linkUp).isPresent()
+                || (observed.reports(ReportedNodeState::linkUp)
                         && context.view(group).lagBytes(observed) >= 0);
     }
 
     private boolean isUnused(Node node) {
-        return context.observed(node)
-                        .reportedState()
-                        .filter(state -> state.keys() == 0 && !state.linkUp())
-                        .isPresent()
+        return context.observed(node).reports(state -> state.keys() == 0 && !state.linkUp())
                 && context.groupOf(node)
                         .filter(report -> report.connectedReplicas() == 0)
                         .isPresent();

@@ -2,7 +2,7 @@ package io.slotkeeper.core.membership;
 
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
-import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
@@ -40,7 +40,7 @@ public record MembershipProgress(ClusterModel context) {
 
     private Optional<String> joining(Operation operation) {
         return operation.plan().nodes().stream()
-                .filter(node -> !hasJoined(node))
+                .filter(node -> context.state().isMember(node.id()) && !hasJoined(node))
                 .findFirst()
                 .map(node -> node.agent() + " has not finished syncing from its primary");
     }
@@ -53,26 +53,23 @@ public record MembershipProgress(ClusterModel context) {
                         + " for a minute after its removal (CLUSTER FORGET blacklist)");
     }
 
-    private boolean hasJoined(Node node) {
-        Optional<Shard> shard = context.state().map().shardOf(node.id());
+    /** Returns whether a member of a shard is its primary, or a replica that has synced and can be promoted. */
+    public boolean hasJoined(Node node) {
+        NodeId primary =
+                context.state().map().shardOf(node.id()).orElseThrow().primary().id();
         ObservedNode observed = context.observed(node);
-        boolean synced = shard.filter(s -> observed.follows(s.primary().id())
-                                && observed.reportedState()
-                                        .filter(ReportedNodeState::synced)
-                                        .isPresent())
-                        .isPresent()
-                && !context.state().membership().joining().contains(node.id());
-        boolean elsewhere = shard.isEmpty() || shard.get().primary().id().equals(node.id());
-        return synced || elsewhere;
+        return primary.equals(node.id())
+                || (observed.follows(primary)
+                        && observed.reports(ReportedNodeState::synced)
+                        && !context.state().membership().joining().contains(node.id()));
     }
 
     private Optional<String> leaving(Operation operation) {
         Stream<Node> nodes = operation.plan().kind() == OperationKind.REMOVE_SHARD
-                ? context.state().membership().retired().stream()
-                        .flatMap(id -> Stream.ofNullable(context.state().nodes().get(id)))
+                ? context.state().registered(context.state().membership().retired().stream())
                 : operation.plan().nodes().stream()
                         .filter(node -> context.state().nodes().containsKey(node.id()));
-        return nodes.filter(node -> context.state().map().shardOf(node.id()).isEmpty())
+        return nodes.filter(node -> !context.state().isMember(node.id()))
                 .map(context::observed)
                 .filter(observed -> RetiredNodes.acceptsWrites(observed)
                         || (observed.isUp() && !Formation.isFresh(observed) && !RetiredNodes.keepsItsKeys(observed)))
@@ -91,8 +88,7 @@ public record MembershipProgress(ClusterModel context) {
         if (context.state().map().isStandalone()) {
             return Optional.empty();
         }
-        List<Node> members =
-                context.state().map().shards().stream().flatMap(Shard::nodes).toList();
+        List<Node> members = context.state().members();
         long up = members.stream()
                 .map(context::observed)
                 .filter(ObservedNode::isUp)
@@ -100,10 +96,8 @@ public record MembershipProgress(ClusterModel context) {
         return members.stream()
                 .map(context::observed)
                 .filter(observed -> observed.isUp()
-                        && observed.reportedState()
-                                .filter(nodeState ->
-                                        nodeState.knownNodes() < up || nodeState.knownNodes() > members.size())
-                                .isPresent())
+                        && observed.reports(
+                                nodeState -> nodeState.knownNodes() < up || nodeState.knownNodes() > members.size()))
                 .findFirst()
                 .map(observed -> observed.node().agent() + " has an outdated list of cluster nodes")
                 .or(() -> disagreeing(members));

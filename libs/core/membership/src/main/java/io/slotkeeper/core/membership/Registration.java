@@ -209,24 +209,17 @@ public final class Registration {
         }
         surveyedNanos.put(agent, context.now().nanos());
         List<NodeId> members = List.copyOf(context.state().nodes().keySet());
-        context.send(
-                node,
-                "",
-                0,
-                new AgentCommand.CheckMembers(members),
-                Long.MAX_VALUE,
-                DISMISS_TIMEOUT_MILLIS,
-                outcome -> {
-                    if (outcome.report().isEmpty()) {
-                        return;
-                    }
-                    boolean foreign = outcome.stats().getOrDefault(AgentCommand.CheckMembers.KNOWN, 1L) == 0;
-                    if (!foreign) {
-                        propose(node);
-                    } else if (context.markForeign(agent, node.id())) {
-                        recordUnusable(report.identity(), NodeProblem.FOREIGN_CLUSTER);
-                    }
-                });
+        context.ask(node, new AgentCommand.CheckMembers(members), DISMISS_TIMEOUT_MILLIS, outcome -> {
+            if (outcome.report().isEmpty()) {
+                return;
+            }
+            boolean foreign = outcome.stats().getOrDefault(AgentCommand.CheckMembers.KNOWN, 1L) == 0;
+            if (!foreign) {
+                propose(node);
+            } else if (context.markForeign(agent, node.id())) {
+                recordUnusable(report.identity(), NodeProblem.FOREIGN_CLUSTER);
+            }
+        });
     }
 
     private void recordProblem(AgentReport report) {

@@ -15,6 +15,7 @@ import io.slotkeeper.core.protocol.OutboundCommand;
 import io.slotkeeper.core.protocol.PermittedCommand;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.NodeRecord.NodeDropped;
 import io.slotkeeper.core.raftlog.NodeRecord.NodeRetired;
 import io.slotkeeper.core.slot.SlotSet;
@@ -22,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Completes the removal of nodes, including nodes that come back later. Nodes that were meant to form a shard but never
@@ -67,11 +67,8 @@ public final class RetiredNodes {
     }
 
     public void tick() {
-        context.state()
-                .membership()
-                .departed()
-                .filter(id -> context.state().map().shardOf(id).isEmpty())
-                .flatMap(id -> Stream.ofNullable(context.state().nodes().get(id)))
+        ClusterState state = context.state();
+        state.registered(state.membership().departed().filter(id -> !state.isMember(id)))
                 .forEach(this::reconcile);
     }
 
@@ -85,11 +82,9 @@ public final class RetiredNodes {
         } else if (observed.isUp() && !Formation.isFresh(observed) && leases.maySendCommand(node) && isDue(node)) {
 
             runIds.put(node.id(), observed.runId());
-            if (observed.reportedState().filter(this::wouldWin).isPresent()) {
-                List<NodeId> members = context.state().map().shards().stream()
-                        .flatMap(Shard::nodes)
-                        .map(Node::id)
-                        .toList();
+            if (observed.reports(this::wouldWin)) {
+                List<NodeId> members =
+                        context.state().members().stream().map(Node::id).toList();
                 sendCommand(
                         node,
                         new AgentCommand.DropSlotClaims(members),
@@ -183,10 +178,8 @@ public final class RetiredNodes {
      */
     public static boolean keepsItsKeys(ObservedNode observed) {
         return observed.isUpAs(NodeRole.PRIMARY)
-                && observed.reportedState()
-                        .filter(nodeState ->
-                                (nodeState.isStandalone() || nodeState.slots().isEmpty()) && nodeState.keys() > 0)
-                        .isPresent();
+                && observed.reports(nodeState ->
+                        (nodeState.isStandalone() || nodeState.slots().isEmpty()) && nodeState.keys() > 0);
     }
 
     private boolean isDue(Node node) {

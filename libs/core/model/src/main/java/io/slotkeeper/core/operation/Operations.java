@@ -75,6 +75,11 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
         return false;
     }
 
+    /** Returns the operations that have not ended. */
+    public Stream<Operation> live() {
+        return all.stream().filter(Operation::isLive);
+    }
+
     /** Returns a copy that contains only the operations on one group, or on no particular one if the name is empty. */
     public Operations of(String group) {
         return new Operations(

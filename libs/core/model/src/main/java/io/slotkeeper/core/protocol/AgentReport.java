@@ -28,8 +28,8 @@ public record AgentReport(
         long silentMicros,
         NodeProblem problem,
         GuardStatus guardStatus,
-        @LegacyOptional Optional<ReportedNodeState> nodeState) {
-    private static final int FORMAT = 1;
+        @LegacyOptional Optional<ReportedNodeState> nodeState)
+        implements WireMessage {
     /**
      * A younger probe has only just been sent, for example because the leader requested a report between two
      * heartbeats.
@@ -81,16 +81,12 @@ public record AgentReport(
                 && nodeState.get().isUnchangedSince(earlier.nodeState.get());
     }
 
-    public byte[] encode() {
-        return WireFormat.encode(FORMAT, this);
-    }
-
     /**
      * Decodes a report.
      *
      * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid report in this format
      */
     public static AgentReport decode(byte[] bytes) {
-        return WireFormat.decode(bytes, FORMAT, "agent report", AgentReport.class);
+        return WireFormat.decode(bytes, "agent report", AgentReport.class);
     }
 }

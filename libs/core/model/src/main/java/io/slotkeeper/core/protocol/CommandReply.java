@@ -23,8 +23,8 @@ public record CommandReply(
         long offset,
         long tookMicros,
         Map<String, Long> stats,
-        AgentReport report) {
-    private static final int FORMAT = 1;
+        AgentReport report)
+        implements WireMessage {
 
     /** The outcome of a command. The names are part of the agent protocol. */
     public enum Result {
@@ -65,16 +65,12 @@ public record CommandReply(
         return new CommandReply(commandId, result, text, offset, tookMicros, stats, other);
     }
 
-    public byte[] encode() {
-        return WireFormat.encode(FORMAT, this);
-    }
-
     /**
      * Decodes a reply.
      *
      * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid reply in this format
      */
     public static CommandReply decode(byte[] bytes) {
-        return WireFormat.decode(bytes, FORMAT, "command reply", CommandReply.class);
+        return WireFormat.decode(bytes, "command reply", CommandReply.class);
     }
 }

@@ -11,16 +11,11 @@ import java.util.Optional;
  * @param agent the stable name of the agent
  * @param address the external address; absent if the node has only its own address
  */
-public record ExternalAddressReport(String agent, Optional<Address> address) {
-    private static final int FORMAT = 1;
+public record ExternalAddressReport(String agent, Optional<Address> address) implements WireMessage {
 
     public ExternalAddressReport {
         Objects.requireNonNull(agent);
         Objects.requireNonNull(address);
-    }
-
-    public byte[] encode() {
-        return WireFormat.encode(FORMAT, this);
     }
 
     /**
@@ -29,6 +24,6 @@ public record ExternalAddressReport(String agent, Optional<Address> address) {
      * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid report in this format
      */
     public static ExternalAddressReport decode(byte[] bytes) {
-        return WireFormat.decode(bytes, FORMAT, "external address report", ExternalAddressReport.class);
+        return WireFormat.decode(bytes, "external address report", ExternalAddressReport.class);
     }
 }

@@ -20,7 +20,8 @@ public record GroupReport(
         List<String> sentinels,
         boolean listened,
         int connectedReplicas,
-        Optional<SentinelChoice> sentinelChoice) {
+        Optional<SentinelChoice> sentinelChoice)
+        implements WireMessage {
     /** The valid group names. Sentinel accepts the same characters. */
     public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
@@ -29,8 +30,6 @@ public record GroupReport(
 
     /** A Sentinel publishes a hello on every node of its groups every two seconds. */
     public static final long HELLO_WINDOW_MILLIS = 3000;
-
-    private static final int FORMAT = 1;
 
     public GroupReport {
         if (!group.isEmpty() && !NAME.matcher(group).matches()) {
@@ -58,16 +57,12 @@ public record GroupReport(
         return group.isEmpty() ? DEFAULT_NAME : group;
     }
 
-    public byte[] encode() {
-        return WireFormat.encode(FORMAT, this);
-    }
-
     /**
      * Decodes the section.
      *
      * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid section in this format
      */
     public static GroupReport decode(byte[] bytes) {
-        return WireFormat.decode(bytes, FORMAT, "group report", GroupReport.class);
+        return WireFormat.decode(bytes, "group report", GroupReport.class);
     }
 }

@@ -24,8 +24,8 @@ public record LeaseGrant(
         String runId,
         LeaseTiming timing,
         List<LeasePeer> peers,
-        @AddedField Optional<Timers> timers) {
-    private static final int FORMAT = 1;
+        @AddedField Optional<Timers> timers)
+        implements WireMessage {
 
     /**
      * The part of a grant about lease timers.
@@ -47,16 +47,12 @@ public record LeaseGrant(
         peers = List.copyOf(peers);
     }
 
-    public byte[] encode() {
-        return WireFormat.encode(FORMAT, this);
-    }
-
     /**
      * Decodes a grant.
      *
      * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid grant in this format
      */
     public static LeaseGrant decode(byte[] bytes) {
-        return WireFormat.decode(bytes, FORMAT, "lease grant", LeaseGrant.class);
+        return WireFormat.decode(bytes, "lease grant", LeaseGrant.class);
     }
 }

@@ -26,11 +26,10 @@ public record LostWrites(
         List<String> gaps,
         long cut,
         Successor successor,
-        boolean reviewed) {
+        boolean reviewed)
+        implements WireMessage {
     public static final String NONE = "none";
     public static final String UNKNOWN = "unknown";
-
-    private static final int FORMAT = 1;
     private static final String INCOMPLETE = " The record is incomplete: ";
     private static final Pattern COUNTS = Pattern.compile("([0-9]+) writes? to [0-9]+ keys? (may|was|were) not");
 
@@ -75,14 +74,13 @@ public record LostWrites(
 
     /** Returns the encoding for heartbeats and files. */
     public String toText() {
-        return Base64.getEncoder().encodeToString(WireFormat.encode(FORMAT, this));
+        return Base64.getEncoder().encodeToString(encode());
     }
 
     /** Parses {@link #toText}. Returns empty for a damaged text, or the format of a later release. */
     public static Optional<LostWrites> ofText(String text) {
         try {
-            return Optional.of(
-                    WireFormat.decode(Base64.getDecoder().decode(text), FORMAT, "lost writes", LostWrites.class));
+            return Optional.of(WireFormat.decode(Base64.getDecoder().decode(text), "lost writes", LostWrites.class));
         } catch (IllegalArgumentException | MalformedEncodingException e) {
             return Optional.empty();
         }

@@ -22,14 +22,13 @@ import java.util.stream.Collectors;
  * @param instance the id of the agent process
  * @param facts the values by name
  */
-public record NodeCondition(String agent, String instance, SortedMap<String, String> facts) {
+public record NodeCondition(String agent, String instance, SortedMap<String, String> facts) implements WireMessage {
     /** The priority of a node that reports none. It is also the default of {@code replica-priority}. */
     public static final int DEFAULT_PRIORITY = 100;
 
     /** The highest number for a priority, which is the least preferred one. */
     public static final int MAX_PRIORITY = 999_999_999;
 
-    private static final int FORMAT = 1;
     private static final String OBSTACLE = "obstacle";
     private static final String USER = "user:";
     private static final String USER_RULES = "rules:";
@@ -481,16 +480,12 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return "NodeCondition[agent=" + agent + ", facts=" + facts.keySet() + "]";
     }
 
-    public byte[] encode() {
-        return WireFormat.encode(FORMAT, this);
-    }
-
     /**
      * Decodes the section.
      *
      * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid section in this format
      */
     public static NodeCondition decode(byte[] bytes) {
-        return WireFormat.decode(bytes, FORMAT, "node condition", NodeCondition.class);
+        return WireFormat.decode(bytes, "node condition", NodeCondition.class);
     }
 }

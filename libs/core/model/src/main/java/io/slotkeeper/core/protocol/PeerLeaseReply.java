@@ -11,16 +11,11 @@ import java.util.Objects;
  * @param granted true if the peer lease is granted: the agent refuses promotions for the requested duration
  * @param text the reason for a refusal; empty if the peer lease is granted
  */
-public record PeerLeaseReply(long round, NodeId node, boolean granted, String text) {
-    private static final int FORMAT = 1;
+public record PeerLeaseReply(long round, NodeId node, boolean granted, String text) implements WireMessage {
 
     public PeerLeaseReply {
         Objects.requireNonNull(node);
         Objects.requireNonNull(text);
-    }
-
-    public byte[] encode() {
-        return WireFormat.encode(FORMAT, this);
     }
 
     /**
@@ -29,6 +24,6 @@ public record PeerLeaseReply(long round, NodeId node, boolean granted, String te
      * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid reply in this format
      */
     public static PeerLeaseReply decode(byte[] bytes) {
-        return WireFormat.decode(bytes, FORMAT, "peer lease reply", PeerLeaseReply.class);
+        return WireFormat.decode(bytes, "peer lease reply", PeerLeaseReply.class);
     }
 }

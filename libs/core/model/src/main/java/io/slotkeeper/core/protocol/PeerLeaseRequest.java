@@ -27,8 +27,8 @@ public record PeerLeaseRequest(
         String runId,
         LeaseTiming timing,
         @AddedField Optional<Long> election,
-        @AddedField Optional<Restart> restart) {
-    private static final int FORMAT = 1;
+        @AddedField Optional<Restart> restart)
+        implements WireMessage {
 
     /**
      * The data with which a primary restarted.
@@ -58,16 +58,12 @@ public record PeerLeaseRequest(
         return new PeerLeaseRequest(round, node, id, runId, timing, election, restart);
     }
 
-    public byte[] encode() {
-        return WireFormat.encode(FORMAT, this);
-    }
-
     /**
      * Decodes a request.
      *
      * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid request in this format
      */
     public static PeerLeaseRequest decode(byte[] bytes) {
-        return WireFormat.decode(bytes, FORMAT, "peer lease request", PeerLeaseRequest.class);
+        return WireFormat.decode(bytes, "peer lease request", PeerLeaseRequest.class);
     }
 }

@@ -8,8 +8,7 @@ import java.util.List;
  *
  * @param names the names of {@link Capability} constants, which may include those of a later release
  */
-public record ServerCapabilities(List<String> names) {
-    private static final int FORMAT = 1;
+public record ServerCapabilities(List<String> names) implements WireMessage {
 
     public ServerCapabilities {
         names = List.copyOf(names);
@@ -26,11 +25,7 @@ public record ServerCapabilities(List<String> names) {
         return names.contains(capability.name());
     }
 
-    byte[] encode() {
-        return WireFormat.encode(FORMAT, this);
-    }
-
     static ServerCapabilities decode(byte[] bytes) {
-        return WireFormat.decode(bytes, FORMAT, "server capabilities", ServerCapabilities.class);
+        return WireFormat.decode(bytes, "server capabilities", ServerCapabilities.class);
     }
 }

@@ -10,10 +10,8 @@ import java.util.stream.Stream;
  * @param servers the addresses of the nodes
  * @param agents the hosts at which their agents accept peer lease requests
  */
-public record ShardHosts(List<Address> servers, List<String> agents) {
+public record ShardHosts(List<Address> servers, List<String> agents) implements WireMessage {
     public static final ShardHosts NONE = new ShardHosts(List.of(), List.of());
-
-    private static final int FORMAT = 1;
 
     public ShardHosts {
         servers = List.copyOf(servers);
@@ -24,16 +22,12 @@ public record ShardHosts(List<Address> servers, List<String> agents) {
         return Stream.concat(servers.stream().map(Address::host), agents.stream());
     }
 
-    public byte[] encode() {
-        return WireFormat.encode(FORMAT, this);
-    }
-
     /**
      * Decodes the message.
      *
      * @throws io.slotkeeper.core.codec.MalformedEncodingException if the bytes are not a valid message in this format
      */
     public static ShardHosts decode(byte[] bytes) {
-        return WireFormat.decode(bytes, FORMAT, "shard hosts", ShardHosts.class);
+        return WireFormat.decode(bytes, "shard hosts", ShardHosts.class);
     }
 }

@@ -1,24 +1,19 @@
 package io.slotkeeper.core.protocol;
 
 import io.slotkeeper.core.codec.BinaryInput;
-import io.slotkeeper.core.codec.BinaryOutput;
 import io.slotkeeper.core.codec.FieldCodec;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 
-/** Writes and checks the format byte that starts every message between agents and coordinators. */
+/** Checks the format byte that starts every message between agents and coordinators. */
 final class WireFormat {
+    /** The format of every {@link WireMessage}. */
+    static final int RECORD = 1;
+
     private WireFormat() {}
 
-    /** Encodes a message as the format byte, followed by the components of the record. */
-    static byte[] encode(int format, Record message) {
-        BinaryOutput out = new BinaryOutput().putByte(format);
-        FieldCodec.write(out, message);
-        return out.toByteArray();
-    }
-
-    /** Decodes a message that {@link #encode} wrote. */
-    static <T extends Record> T decode(byte[] bytes, int format, String messageName, Class<T> type) {
-        return open(bytes, format, messageName).getWhole(in -> FieldCodec.read(in, type));
+    /** Decodes a message that {@link WireMessage#encode} wrote. */
+    static <T extends Record> T decode(byte[] bytes, String messageName, Class<T> type) {
+        return open(bytes, RECORD, messageName).getWhole(in -> FieldCodec.read(in, type));
     }
 
     static BinaryInput open(byte[] bytes, int format, String messageName) {

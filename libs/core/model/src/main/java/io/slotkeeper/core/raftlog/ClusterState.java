@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -236,6 +237,36 @@ public record ClusterState(
         return nodes.values().stream().filter(n -> n.agent().equals(agent)).findFirst();
     }
 
+    /** Returns whether the node belongs to a shard. */
+    public boolean isMember(NodeId node) {
+        return map.shardOf(node).isPresent();
+    }
+
+    /** Returns whether the node is the primary of a shard. */
+    public boolean isPrimary(NodeId node) {
+        return map.shardOf(node).map(Shard::primary).map(Node::id).equals(Optional.of(node));
+    }
+
+    /** Returns whether the operator has removed the node from its shard, and it has not joined one since. */
+    public boolean isRemoved(NodeId node) {
+        return membership.retired().contains(node) && !isMember(node);
+    }
+
+    /** Returns whether the shard exists, and is in that state. */
+    public boolean isShardIn(String shard, ShardState expected) {
+        return map.shard(shard).map(Shard::state).equals(Optional.of(expected));
+    }
+
+    /** Returns the nodes of all shards. */
+    public List<Node> members() {
+        return map.shards().stream().flatMap(Shard::nodes).toList();
+    }
+
+    /** Returns the registered nodes among these. */
+    public Stream<Node> registered(Stream<NodeId> ids) {
+        return ids.map(id -> nodes.get(id)).filter(Objects::nonNull);
+    }
+
     ClusterState initializedAs(String id, ClusterSettings desired) {
         return edit(draft -> {
             draft.clusterId = id;
@@ -364,8 +395,8 @@ public record ClusterState(
 
     /** Returns the operation that is in progress, or else next, in each queue. */
     public List<Operation> firstOperations() {
-        return operations().all().stream()
-                .filter(Operation::isLive)
+        return operations()
+                .live()
                 .filter(live -> {
                     Operations queue = operationsOf(live.plan().shard());
                     return queue.current().or(queue::nextQueued).orElseThrow().id() == live.id();

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.raftlog;
 
-import static io.slotkeeper.core.raftlog.Preconditions.isActive;
 import static io.slotkeeper.core.raftlog.Preconditions.require;
 import static io.slotkeeper.core.raftlog.Preconditions.requireRegistered;
 import static io.slotkeeper.core.raftlog.Preconditions.requireShard;
@@ -137,7 +136,8 @@ public sealed interface LayoutRecord extends SlotMapRecord {
             Shard lost = require(
                     state.map()
                             .shard(shard)
-                            .filter(_ -> targets.keySet().stream().allMatch(id -> isActive(state, id))),
+                            .filter(_ ->
+                                    targets.keySet().stream().allMatch(id -> state.isShardIn(id, ShardState.ACTIVE))),
                     RejectReason.UNKNOWN_SHARD,
                     "shard " + shard + " no longer exists, or one of " + targets.keySet() + " is not active");
             SlotSet given = targets.values().stream().reduce(SlotSet.empty(), SlotSet::union);

@@ -40,10 +40,7 @@ final class MembershipChange {
                         : inUse(state, plan.nodes());
             case REMOVE_REPLICA, FORGET_NODE ->
                 plan.nodes().stream()
-                        .filter(node -> state.map()
-                                .shardOf(node.id())
-                                .filter(shard -> isPrimary(shard, node))
-                                .isPresent())
+                        .filter(node -> state.isPrimary(node.id()))
                         .findFirst()
                         .map(node -> node.agent() + " has become a primary");
             case MOVE, REBALANCE, REBALANCE_BY_MEMORY, ADD_SHARD, DRAIN_SHARD, REMOVE_SHARD, REVERT -> Optional.empty();
@@ -52,8 +49,7 @@ final class MembershipChange {
 
     private static Optional<String> inUse(ClusterState state, List<Node> nodes) {
         return nodes.stream()
-                .filter(node -> !state.nodes().containsKey(node.id())
-                        || state.map().shardOf(node.id()).isPresent())
+                .filter(node -> !state.nodes().containsKey(node.id()) || state.isMember(node.id()))
                 .findFirst()
                 .map(node -> node.agent() + " is already in a shard, or is no longer registered");
     }
@@ -100,12 +96,8 @@ final class MembershipChange {
     }
 
     private static ApplyOutcome retire(ClusterState state, List<Node> nodes, String cause) {
-        List<NodeId> leaving = ids(nodes).stream()
-                .filter(id -> state.map()
-                        .shardOf(id)
-                        .filter(s -> s.primary().id().equals(id))
-                        .isEmpty())
-                .toList();
+        List<NodeId> leaving =
+                ids(nodes).stream().filter(id -> !state.isPrimary(id)).toList();
         List<Shard> smaller = state.map().shards().stream()
                 .filter(shard -> shard.replicas().stream().anyMatch(r -> leaving.contains(r.id())))
                 .map(shard -> shard.withReplicas(shard.replicas().stream()
@@ -116,10 +108,6 @@ final class MembershipChange {
         ClusterState without = state.withMembership(state.membership().retire(leaving))
                 .withMaintenance(state.maintenance().withoutDrained(leaving));
         return smaller.isEmpty() ? ApplyOutcome.unpublished(without) : ApplyOutcome.published(without, cause, smaller);
-    }
-
-    private static boolean isPrimary(Shard shard, Node node) {
-        return shard.primary().id().equals(node.id());
     }
 
     private static List<NodeId> ids(Collection<Node> nodes) {

@@ -66,7 +66,7 @@ public sealed interface NodeRecord extends SlotMapRecord {
             if (dropped == null) {
                 return ApplyOutcome.unpublished(state);
             }
-            require(state.map().shardOf(node).isEmpty(), RejectReason.WRONG_STATE, "node " + node + " is in a shard");
+            require(!state.isMember(node), RejectReason.WRONG_STATE, "node " + node + " is in a shard");
             String text = "Node " + node.abbreviated() + " of agent " + dropped.agent()
                     + " is in no shard and is down, so it was unregistered.";
             ClusterState next = state.withoutNode(node);
@@ -86,7 +86,7 @@ public sealed interface NodeRecord extends SlotMapRecord {
 
         @Override
         public ApplyOutcome change(ClusterState state) {
-            require(state.map().shardOf(node).isEmpty(), RejectReason.WRONG_STATE, "node " + node + " is in a shard");
+            require(!state.isMember(node), RejectReason.WRONG_STATE, "node " + node + " is in a shard");
             return ApplyOutcome.unpublished(
                     state.withMembership(state.membership().retire(List.of(node))));
         }
@@ -175,10 +175,7 @@ public sealed interface NodeRecord extends SlotMapRecord {
             Set<NodeId> targets = new TreeSet<>(state.sentinelTargets());
             if (targeted) {
                 targets.add(node);
-            } else if (state.map()
-                    .shardOf(node)
-                    .filter(shard -> shard.primary().id().equals(node))
-                    .isEmpty()) {
+            } else if (!state.isPrimary(node)) {
                 targets.remove(node);
             }
             return ApplyOutcome.unpublished(state.withSentinelTargets(targets));

@@ -66,16 +66,9 @@ final class Preconditions {
     /** A promotion in progress relies on the slot ownership in its command, so that ownership must not change. */
     static void requireBothActive(ClusterState state, SlotMove move) {
         require(
-                isActive(state, move.from()) && isActive(state, move.to()),
+                state.isShardIn(move.from(), ShardState.ACTIVE) && state.isShardIn(move.to(), ShardState.ACTIVE),
                 WRONG_STATE,
                 "shard " + move.from() + " or " + move.to() + " is not active");
-    }
-
-    static boolean isActive(ClusterState state, String id) {
-        return state.map()
-                .shard(id)
-                .filter(shard -> shard.state() == ShardState.ACTIVE)
-                .isPresent();
     }
 
     /** Returns the shard, if it still has the epoch and the property that a decision was based on. */

@@ -20,7 +20,6 @@ import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.safety.Facts;
 import io.slotkeeper.core.safety.Permit;
 import java.util.ArrayList;
@@ -62,6 +61,7 @@ final class MembershipOutcome {
     private long waitingSinceNanos;
     private long stuckSinceNanos;
     private final MigrationPort port;
+
     /** The final reply of each node: empty for a clean node, otherwise what is left on it. */
     private final Map<NodeId, String> verdicts = new HashMap<>();
 
@@ -142,15 +142,13 @@ final class MembershipOutcome {
             // A new leader that has never seen the shard checks all removed nodes.
             case REMOVE_SHARD ->
                 removedShardNodes.isEmpty()
-                        ? cluster.state().membership().retired().stream()
-                                .flatMap(id -> Stream.ofNullable(
-                                        cluster.state().nodes().get(id)))
+                        ? cluster.state().registered(cluster.state().membership().retired().stream())
                         : removedShardNodes.stream();
             case MOVE, REBALANCE, REBALANCE_BY_MEMORY, ADD_SHARD, DRAIN_SHARD, ADD_REPLICA, FORGET_NODE, REVERT ->
                 Stream.empty();
         };
         return nodes.map(this::withCurrentId)
-                .filter(node -> cluster.state().map().shardOf(node.id()).isEmpty())
+                .filter(node -> !cluster.state().isMember(node.id()))
                 // Skip a node whose address another node has taken: nothing is left of it.
                 .filter(node -> !cluster.observed(node).isReplacedAtAddress())
                 .toList();
@@ -178,7 +176,7 @@ final class MembershipOutcome {
                         .shardOf(node.id())
                         .filter(shard -> shard.state() == ShardState.FORMING
                                 || (operation.plan().kind() == OperationKind.ADD_REPLICA
-                                        && !isInSync(node, shard)
+                                        && !awaited.hasJoined(node)
                                         && (!shard.isStandalone() || canSync(node, shard))))
                         .isPresent());
     }
@@ -187,16 +185,6 @@ final class MembershipOutcome {
         ObservedNode observed = cluster.observed(node);
         return (observed.isUp() || observed.isIn(ProcessState.LOADING))
                 && cluster.observed(group.primary()).isUp();
-    }
-
-    private boolean isInSync(Node node, Shard shard) {
-        ObservedNode observed = cluster.observed(node);
-        return shard.primary().id().equals(node.id())
-                || (observed.follows(shard.primary().id())
-                        && observed.reportedState()
-                                .filter(ReportedNodeState::synced)
-                                .isPresent()
-                        && !cluster.state().membership().joining().contains(node.id()));
     }
 
     /**

@@ -121,9 +121,7 @@ public final class Migrations implements MigrationPort {
     @Override
     public boolean hasReplicaKeepingUp(Node node) {
         return context.observed(node)
-                .reportedState()
-                .filter(nodeState -> nodeState.replicaRequirement().goodReplicas() > 0)
-                .isPresent();
+                .reports(nodeState -> nodeState.replicaRequirement().goodReplicas() > 0);
     }
 
     @Override
@@ -179,10 +177,7 @@ public final class Migrations implements MigrationPort {
 
     @Override
     public boolean isUnverified(Shard shard) {
-        return context.observed(shard.primary())
-                .reportedState()
-                .filter(ReportedNodeState::isUnverified)
-                .isPresent();
+        return context.observed(shard.primary()).reports(ReportedNodeState::isUnverified);
     }
 
     @Override
@@ -214,11 +209,7 @@ public final class Migrations implements MigrationPort {
     public boolean isChangingPrimary(String shard) {
         return context.state().election(shard).isPresent()
                 || context.isProposing(ProposalSubject.shard(shard))
-                || context.state()
-                        .map()
-                        .shard(shard)
-                        .filter(s -> s.state() == ShardState.ACTIVE)
-                        .isEmpty();
+                || !context.state().isShardIn(shard, ShardState.ACTIVE);
     }
 
     /**

@@ -198,7 +198,6 @@ record OperationLifecycle(MigrationPort port) {
 
     private boolean isAddedShardActive(Operation operation) {
         return operation.plan().added().stream()
-                .allMatch(added ->
-                        port.state().map().shard(added.id()).map(Shard::state).equals(Optional.of(ShardState.ACTIVE)));
+                .allMatch(added -> port.state().isShardIn(added.id(), ShardState.ACTIVE));
     }
 }

@@ -67,9 +67,7 @@ record MemoryRebalance(
 
     private void checkIdle() {
         NotManaging.check(context, "run operations");
-        Optional<Operation> live = context.state().operations().all().stream()
-                .filter(Operation::isLive)
-                .findFirst();
+        Optional<Operation> live = context.state().operations().live().findFirst();
         if (live.isPresent()) {
             throw new RefusedException(
                     RefusalCode.OPERATION_IN_PROGRESS,

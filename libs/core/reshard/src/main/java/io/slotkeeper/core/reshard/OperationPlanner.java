@@ -156,8 +156,9 @@ record OperationPlanner(ClusterModel context) {
     private List<Shard> existingAndPlannedShards() {
         return Stream.concat(
                         context.state().map().shards().stream(),
-                        context.state().operations().all().stream()
-                                .filter(Operation::isLive)
+                        context.state()
+                                .operations()
+                                .live()
                                 .flatMap(operation -> operation.plan().added().stream())
                                 .filter(added ->
                                         context.state().map().shard(added.id()).isEmpty()))
@@ -189,8 +190,9 @@ record OperationPlanner(ClusterModel context) {
 
     /** Returns the first shard ID that is neither in use nor reserved by an unfinished operation. */
     private String nextShardId() {
-        Set<String> planned = context.state().operations().all().stream()
-                .filter(Operation::isLive)
+        Set<String> planned = context.state()
+                .operations()
+                .live()
                 .map(operation -> operation.plan().shard())
                 .collect(Collectors.toSet());
         int number = 1;

@@ -75,7 +75,7 @@ record SpareNodes(ClusterModel context, boolean mayKnowCluster) {
         Stream<Node> wanted = named.isEmpty()
                 ? context.state().nodes().values().stream().filter(node -> !isRetired(node))
                 : named.stream().flatMap(name -> new NodeNames(context).resolve(name).stream());
-        return wanted.filter(node -> !isMember(node) && !isReserved(node))
+        return wanted.filter(node -> !context.state().isMember(node.id()) && !isReserved(node))
                 .filter(node -> isSilentSpare(context.observed(node)))
                 .toList();
     }
@@ -95,7 +95,7 @@ record SpareNodes(ClusterModel context, boolean mayKnowCluster) {
         if (node.isStandalone() && !context.state().map().isStandalone()) {
             return Optional.of("cannot be used: " + NodeProblem.CLUSTER_DISABLED.text());
         }
-        if (isMember(node)) {
+        if (context.state().isMember(node.id())) {
             return Optional.of(
                     "already belongs to a " + ShardNames.noun(context.state().map()) + "; choose a spare node");
         }
@@ -137,17 +137,14 @@ record SpareNodes(ClusterModel context, boolean mayKnowCluster) {
                 .anyMatch(member -> !member.slots().isEmpty() && member.viewDigest() == candidate.viewDigest());
     }
 
-    private boolean isMember(Node node) {
-        return context.state().map().shardOf(node.id()).isPresent();
-    }
-
     private boolean isRetired(Node node) {
         return context.state().membership().retired().contains(node.id());
     }
 
     private boolean isReserved(Node node) {
-        return context.state().operations().all().stream()
-                .filter(Operation::isLive)
+        return context.state()
+                .operations()
+                .live()
                 .map(Operation::plan)
                 .flatMap(plan -> Stream.concat(
                         plan.nodes().stream(), plan.added().stream().flatMap(Shard::nodes)))
