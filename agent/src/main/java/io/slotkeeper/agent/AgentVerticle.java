@@ -157,7 +157,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 settings,
                 this::identity,
                 declared,
-                new FailoverChecks(options, node, node.process(), () -> roleHook.flatMap(RoleHookRunner::failure)));
+                new FailoverChecks(options, node, () -> roleHook.flatMap(RoleHookRunner::failure)));
         channel = new SlotChannel(vertx, new SideConnection(vertx, options));
         load = new LoadReporter(node, client, heartbeats::onLoad);
         dispatcher = new CommandDispatcher(

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.boot;
 
+import io.slotkeeper.agent.node.Digests;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServerProcess;
@@ -7,10 +8,6 @@ import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.ServerRelease;
 import io.vertx.core.Future;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /**
  * Remembers whether the running process started with the boot guard.
@@ -64,7 +61,7 @@ final class BootMarker {
         return side.run(
                         known
                                 ? RedisRequest.of("SCRIPT", "LOAD", marker)
-                                : RedisRequest.of("SCRIPT", "EXISTS", sha1(marker)))
+                                : RedisRequest.of("SCRIPT", "EXISTS", Digests.hex("SHA-1", marker)))
                 .onSuccess(reply -> {
                     if (checkedRunId.equals(runId)) {
                         markedNanos = System.nanoTime();
@@ -74,14 +71,5 @@ final class BootMarker {
                     }
                 })
                 .onComplete(done -> pending = false);
-    }
-
-    private static String sha1(String script) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-1").digest(script.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-1 is missing from this Java runtime", e);
-        }
     }
 }

@@ -114,8 +114,8 @@ final class KeyNameStream {
             node.pause();
         }
         if (!isListing()) {
-            slotsPerPipeline = (int)
-                    Math.max(1, Math.min(MAX_SLOTS_PER_PIPELINE, BUFFER_KEYS * (long) slotsPerPipeline / (found + 1)));
+            slotsPerPipeline =
+                    Math.clamp(BUFFER_KEYS * (long) slotsPerPipeline / (found + 1), 1, MAX_SLOTS_PER_PIPELINE);
         }
         namesListener.run();
     }

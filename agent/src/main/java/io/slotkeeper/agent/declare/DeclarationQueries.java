@@ -18,16 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Answers the leader's queries before it changes managed users, settings or functions. Changes nothing on the node. */
-public final class DeclarationQueries {
+public record DeclarationQueries(NodeCommands node, String agentUser) {
     private static final String INVALID_RULE = "slotkeeper-dry-run";
-
-    private final NodeCommands node;
-    private final String agentUser;
-
-    DeclarationQueries(NodeCommands node, String agentUser) {
-        this.node = node;
-        this.agentUser = agentUser;
-    }
 
     /** Handles {@link AgentCommand.ReadLocalConfig}. Omits the {@code default} user and the user that the agent logs in with. */
     public Future<Outcome> disclose() {
@@ -39,8 +31,7 @@ public final class DeclarationQueries {
         queries.add(RedisRequest.INFO_MEMORY);
         return node.run(queries).map(replies -> {
             DeclaredSnapshot snapshot = DeclaredSnapshot.of(wanted, replies);
-            SortedMap<String, String> own = new TreeMap<>();
-            snapshot.names().forEach(name -> own.put(name, snapshot.rules(name)));
+            SortedMap<String, String> own = new TreeMap<>(snapshot.values());
             own.entrySet().removeIf(each -> each.getValue().equals(defaults.get(each.getKey())));
             own.keySet().removeAll(List.of(Declared.USER + agentUser, Declared.USER + "default"));
             return Outcome.doneWith(new NodeLocalConfig(own).toText()).withStats(stats(snapshot, replies.getLast()));
@@ -71,8 +62,7 @@ public final class DeclarationQueries {
         }
         RedisRequest request =
                 DeclaredReconciler.request(Declared.USER + command.user(), command.rules() + " " + INVALID_RULE);
-        return node.run(List.of(request)).map(replies -> {
-            String error = replies.get(0).error();
+        return node.run(request).map(NodeReply::error).map(error -> {
             return error.contains("'" + INVALID_RULE + "'") ? Outcome.DONE : Outcome.failed(AclRules.redact(error));
         });
     }

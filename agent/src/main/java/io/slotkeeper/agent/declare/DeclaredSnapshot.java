@@ -14,22 +14,11 @@ import java.util.TreeMap;
 
 /**
  * A snapshot of the users, settings and functions that a node reports, for comparison with the managed values.
- * Immutable.
+ *
+ * @param unreadable the name prefixes (user, setting or function) for which the node rejected the query
+ * @param runId the run ID of the process that replied
  */
-final class DeclaredSnapshot {
-    private final Map<String, String> rules;
-    /** The name prefixes (user, setting or function) for which the node rejected the query. */
-    private final Set<String> unreadable;
-
-    private final String runId;
-    private final boolean primary;
-
-    private DeclaredSnapshot(Map<String, String> rules, Set<String> unreadable, String runId, boolean primary) {
-        this.rules = rules;
-        this.unreadable = unreadable;
-        this.runId = runId;
-        this.primary = primary;
-    }
+record DeclaredSnapshot(Map<String, String> values, Set<String> unreadable, String runId, boolean primary) {
 
     /** Returns the requests that read the snapshot. */
     static List<RedisRequest> queries(Declared wanted) {
@@ -84,22 +73,12 @@ final class DeclaredSnapshot {
         return new DeclaredSnapshot(rules, unreadable, replies.get(0).info().text("run_id"), primary);
     }
 
-    /** Returns the run ID of the process that replied. */
-    String runId() {
-        return runId;
-    }
-
     /**
      * Returns whether the node answered the query for this name. A rejected query does not mean that the value is
      * absent.
      */
     boolean isReadable(String name) {
         return unreadable.stream().noneMatch(name::startsWith);
-    }
-
-    /** Returns all names that the node reported. */
-    Set<String> names() {
-        return rules.keySet();
     }
 
     /**
@@ -112,7 +91,7 @@ final class DeclaredSnapshot {
 
     /** Returns the value as the node prints and accepts it; empty if the node does not have it. */
     String rules(String name) {
-        return rules.getOrDefault(name, "");
+        return values.getOrDefault(name, "");
     }
 
     /** Returns the value in a normalized form that changes only when its meaning does. */

@@ -123,8 +123,9 @@ public final class InheritedSettings {
     }
 
     private SettingsInheritance.Reading reading(List<NodeReply> replies, long limit) {
-        List<InfoReply> info =
-                replies.stream().limit(SECTIONS.size()).map(NodeReply::info).toList();
+        List<InfoReply> info = replies.subList(0, SECTIONS.size()).stream()
+                .map(NodeReply::info)
+                .toList();
         InfoReply replication = info.get(1);
         Map<String, String> values = new HashMap<>();
         replies.stream().skip(SECTIONS.size()).forEach(reply -> values.putAll(reply.fields()));

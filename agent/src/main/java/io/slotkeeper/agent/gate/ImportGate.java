@@ -6,6 +6,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisTls;
+import io.slotkeeper.core.slot.KeySlot;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -15,7 +16,6 @@ import io.vertx.core.net.NetSocket;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,9 +42,13 @@ public final class ImportGate {
     private final Optional<RedisTls> tls;
     private final NodeCommands commands;
     private final RecentImports recentImports = new RecentImports();
-    private final SlotConnections slotConnections = new SlotConnections();
     private final Set<ImportSession> sessions = new HashSet<>();
     private Optional<NetServer> server = Optional.empty();
+
+    /** Allocated on first use, because most agents never import a key through the gate. */
+    private int[] newest = {};
+
+    private int connections;
 
     /**
      * Creates the gate without listening.
@@ -111,13 +115,12 @@ public final class ImportGate {
 
     private void onConnection(NetSocket source) {
         source.pause();
-        int connection = slotConnections.nextConnectionNumber();
-        Predicate<Buffer> isNewestConnection = key -> slotConnections.tryAdmit(connection, key);
+        int connection = ++connections;
         NodeSockets sockets = new NodeSockets(vertx, tls, CONNECT_TIMEOUT_MILLIS);
         sockets.connect(node)
                 .onSuccess(target -> {
                     ImportSession session = new ImportSession(
-                            source, target, commands, recentImports, isNewestConnection, this::drained);
+                            source, target, commands, recentImports, key -> tryAdmit(connection, key), this::drained);
                     sessions.add(session);
                     session.start().onComplete(ended -> {
                         sessions.remove(session);
@@ -129,5 +132,23 @@ public final class ImportGate {
                     sockets.close();
                     source.close();
                 });
+    }
+
+    /**
+     * Tracks the newest connection that has delivered keys for each slot. A slot has one source, which uses one connection
+     * until a request times out and it opens another.
+     *
+     * <p>Data written to the old connection may arrive much later. By then the source has deleted those keys, and clients
+     * may have changed them.
+     *
+     * <p>Records that a connection delivers a key, and returns whether it is the newest connection for the key's slot.
+     */
+    boolean tryAdmit(int connection, Buffer key) {
+        if (newest.length == 0) {
+            newest = new int[KeySlot.SLOTS];
+        }
+        int slot = KeySlot.of(key.getBytes());
+        newest[slot] = Math.max(newest[slot], connection);
+        return newest[slot] == connection;
     }
 }

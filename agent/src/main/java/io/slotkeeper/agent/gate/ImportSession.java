@@ -1,5 +1,7 @@
 package io.slotkeeper.agent.gate;
 
+import io.slotkeeper.agent.gate.RestoreScanner.Fingerprint;
+import io.slotkeeper.agent.gate.RestoreScanner.RestoreCommand;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.resp.RespWriter;
@@ -35,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>The gate deletes nothing, because it cannot know whether the source still has the key or abandoned the call long
- * ago. A connection that its source has abandoned is closed; see {@link SlotConnections}. A {@code RESTORE} without a value
+ * ago. A connection that its source has abandoned is closed; see {@link ImportGate#tryAdmit}. A {@code RESTORE} without a value
  * is a fence: it is answered once the node has executed everything that other connections have delivered.
  */
 final class ImportSession {

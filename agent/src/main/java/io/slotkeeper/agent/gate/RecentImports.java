@@ -1,12 +1,12 @@
 package io.slotkeeper.agent.gate;
 
+import io.slotkeeper.agent.gate.RestoreScanner.Fingerprint;
+import io.slotkeeper.agent.node.Digests;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * Remembers the most recently imported keys and their fingerprints, evicting the oldest beyond a fixed limit. Also
@@ -20,7 +20,7 @@ final class RecentImports {
 
     private static final int DIGEST_BYTES = 32;
 
-    private final Map<ByteBuffer, Copy> copies = new LinkedHashMap<>();
+    private final SequencedMap<ByteBuffer, Copy> copies = new LinkedHashMap<>();
     private long noReplicasUntil = System.nanoTime();
 
     /**
@@ -32,11 +32,9 @@ final class RecentImports {
     record Copy(Fingerprint fingerprint, boolean acknowledged) {}
 
     void recordImport(Buffer key, Fingerprint fingerprint) {
-        ByteBuffer name = shortName(key);
-        copies.remove(name);
-        copies.put(name, new Copy(fingerprint, false));
+        copies.putLast(shortName(key), new Copy(fingerprint, false));
         if (copies.size() > MAX_KEYS) {
-            copies.remove(copies.keySet().iterator().next());
+            copies.pollFirstEntry();
         }
     }
 
@@ -61,13 +59,6 @@ final class RecentImports {
     /** Returns the key name, or its digest if the name is long, because long names would fill the heap. */
     private static ByteBuffer shortName(Buffer key) {
         byte[] name = key.getBytes();
-        try {
-            return ByteBuffer.wrap(
-                    name.length < DIGEST_BYTES
-                            ? name
-                            : MessageDigest.getInstance("SHA-256").digest(name));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is missing from this Java runtime", e);
-        }
+        return ByteBuffer.wrap(name.length < DIGEST_BYTES ? name : Digests.of("SHA-256", name));
     }
 }

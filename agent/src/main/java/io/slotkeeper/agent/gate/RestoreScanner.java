@@ -2,6 +2,7 @@ package io.slotkeeper.agent.gate;
 
 import io.slotkeeper.resp.CommandScanner;
 import io.vertx.core.buffer.Buffer;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
@@ -125,5 +126,86 @@ final class RestoreScanner implements CommandScanner.Listener {
     @Override
     public void onCommandEnd() {
         commands.accept(new RestoreCommand(name, key, keyTooLong, fingerprint));
+    }
+
+    /**
+     * One command that a source node sends during a key migration. Only a fingerprint of the payload is kept.
+     *
+     * @param name the command name as the source sent it
+     * @param key the key of a {@code RESTORE}; empty for other commands
+     * @param keyTooLong whether the key was too long to keep, in which case {@code key} is empty
+     * @param fingerprint the payload's fingerprint; {@link Fingerprint#NONE} if there is no payload
+     */
+    record RestoreCommand(String name, Buffer key, boolean keyTooLong, Fingerprint fingerprint) {
+        /** Returns whether the command restores a key. */
+        boolean isRestore() {
+            return isRestore(name);
+        }
+
+        /** Returns whether the command restores a key whose name is known. The name may be the empty string. */
+        boolean hasKnownKey() {
+            return isRestore() && !keyTooLong;
+        }
+
+        /**
+         * Returns whether this is a {@code RESTORE} without a value, which a source's agent sends to cut off its earlier
+         * connections.
+         */
+        boolean isFence() {
+            return isRestore() && fingerprint.equals(Fingerprint.NONE);
+        }
+
+        static boolean isRestore(String name) {
+            return name.toUpperCase(Locale.ROOT).startsWith("RESTORE");
+        }
+    }
+
+    /**
+     * Identifies a serialized value by its type, its length and the checksum in its last eight bytes.
+     *
+     * @param type the first byte; -1 if there is no value
+     * @param length the length in bytes
+     * @param format the RDB version, which is the two bytes before the checksum
+     * @param checksum the CRC-64 of the value, as Redis wrote it
+     */
+    record Fingerprint(int type, long length, int format, long checksum) {
+        static final Fingerprint NONE = new Fingerprint(-1, 0, 0, 0);
+        /**
+         * The RDB types of sets and hashes that are stored as hash tables. Two servers serialize their elements in
+         * different orders.
+         */
+        private static final int SET = 2;
+
+        private static final int HASH = 4;
+        /** Higher type numbers may also be hash tables. */
+        private static final int LAST_KNOWN_TYPE = 21;
+
+        private static final int CHECKSUM = 8;
+        /** The length of the RDB version and the checksum together. */
+        static final int FOOTER = 2 + CHECKSUM;
+
+        static Fingerprint of(byte[] payload) {
+            if (payload.length < FOOTER) {
+                return NONE;
+            }
+            ByteBuffer footer = ByteBuffer.wrap(payload, payload.length - FOOTER, FOOTER);
+            return new Fingerprint(
+                    payload[0] & 0xff, payload.length, Short.toUnsignedInt(footer.getShort()), footer.getLong());
+        }
+
+        /** Returns whether both fingerprints describe the same value. Unordered values can be compared only by length. */
+        boolean isSameValue(Fingerprint other) {
+            boolean unordered = type == SET || type == HASH;
+            return type == other.type && length == other.length && (unordered || checksum == other.checksum);
+        }
+
+        /**
+         * Returns whether the values certainly differ. A server may store a restored value in a different encoding, which
+         * cannot be compared.
+         */
+        boolean isCertainlyDifferent(Fingerprint other) {
+            boolean comparable = type == other.type && format == other.format;
+            return comparable && (length != other.length || (type <= LAST_KNOWN_TYPE && !isSameValue(other)));
+        }
     }
 }

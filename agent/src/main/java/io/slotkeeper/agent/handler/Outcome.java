@@ -4,6 +4,7 @@ import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,11 @@ public record Outcome(Result result, String text, long offset, boolean fresh, Ma
         return NodeReply.firstError(replies)
                 .map(error -> failed("the node refused: " + error))
                 .orElse(DONE);
+    }
+
+    /** Returns the success of a step of a slot migration that reports only how much is left. */
+    public static Outcome doneWithLeft(long left) {
+        return DONE.withStats(new MoveStats(0, 0, left, 0).toMap());
     }
 
     public Outcome markFresh() {

@@ -12,6 +12,11 @@ import java.util.function.Supplier;
 public final class Retry {
     private Retry() {}
 
+    /** Repeats the attempt without a pause. An attempt that requests a retry must not complete immediately. */
+    public static <T> Future<T> until(Supplier<Future<Optional<T>>> attempt) {
+        return until(attempt, Future::succeededFuture);
+    }
+
     /**
      * Runs the attempt at least once, and until it returns a result.
      *

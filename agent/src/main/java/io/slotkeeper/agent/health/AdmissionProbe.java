@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.node.Announce;
 import io.slotkeeper.agent.node.ReconnectingConnection;
 import io.slotkeeper.core.agent.ConnectFailure;
 import io.slotkeeper.core.protocol.WriteObstacle;
@@ -49,8 +48,8 @@ final class AdmissionProbe implements ReconnectingConnection.Listener {
             return;
         }
         checkedSettings = settings;
-        Announce announced = options.announced();
-        loopbackOnly = !LOOPBACK.matcher(announced.host()).matches()
+
+        loopbackOnly = !LOOPBACK.matcher(options.announced().host()).matches()
                 && Arrays.stream(bind.split(" ", -1)).allMatch(LOOPBACK.asMatchPredicate());
         attempt = Optional.of(new ReconnectingConnection(vertx, options.announcedAddress(), options, this));
         attempt.get().open();

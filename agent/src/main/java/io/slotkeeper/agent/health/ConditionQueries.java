@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.health;
 
+import io.slotkeeper.agent.node.Digests;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
@@ -7,11 +8,7 @@ import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.safety.HistoryMarker;
 import io.slotkeeper.core.settings.AclRules;
 import io.slotkeeper.resp.Keyspace;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -157,11 +154,6 @@ final class ConditionQueries {
     }
 
     private static String digest(String text) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is missing from this Java runtime", e);
-        }
+        return Digests.hex("SHA-256", text).substring(0, 2 * DIGEST_BYTES);
     }
 }

@@ -4,9 +4,12 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.boot.BootGuardKeeper;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.driver.DriverSelector;
+import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.RedisRequest;
+import io.slotkeeper.agent.node.ReplicationLogin;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.agent.BacklogAdvice;
@@ -14,7 +17,9 @@ import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.OwnSettings;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -22,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -35,6 +42,12 @@ public final class ConditionReporter {
     private static final long LARGE_CONFIG_INTERVAL_NANOS = 60_000_000_000L;
 
     private static final int LARGE_CONFIG_ENTRIES = 200;
+    private static final RedisRequest EMPTY_SCRIPT = RedisRequest.of("EVAL", "return 0", "0");
+    /**
+     * The number of unanswered checks that indicates a pause. The pauses of a switchover or a slot migration are much
+     * shorter.
+     */
+    private static final int MIN_UNANSWERED_CHECKS = 2;
 
     private final Vertx vertx;
     private final Consumer<NodeCondition> listener;
@@ -42,9 +55,7 @@ public final class ConditionReporter {
     private final NodeWatch node;
     private final SideConnection side;
     private final AdmissionProbe admission;
-    private final PauseProbe pause;
     private final ImportProbe imports;
-    private final OwnSettingsProbe ownSettings;
     private final BootGuardKeeper boot;
     private final Supplier<AgentIdentity> identity;
     private final DeclaredReconciler declared;
@@ -58,6 +69,11 @@ public final class ConditionReporter {
     private long readNanos;
     private boolean started;
     private boolean checking;
+    private Future<?> scriptReply = Future.succeededFuture();
+    private int unansweredChecks;
+    private final NodeSettings settings;
+    private final Optional<Credentials> credentials;
+    private OwnSettings ownSettings = OwnSettings.NONE;
 
     public ConditionReporter(
             Vertx vertx,
@@ -77,9 +93,10 @@ public final class ConditionReporter {
         this.node = driver.node();
         this.side = new SideConnection(vertx, options);
         this.admission = new AdmissionProbe(vertx, options);
-        this.pause = new PauseProbe(side);
+
         this.imports = new ImportProbe(node);
-        this.ownSettings = new OwnSettingsProbe(node, settings, options.credentials());
+        this.settings = settings;
+        this.credentials = options.credentials();
         this.boot = new BootGuardKeeper(vertx, node, side, settings);
         this.identity = identity;
     }
@@ -124,7 +141,7 @@ public final class ConditionReporter {
         boot.check()
                 .compose(checked -> imports.check(now.nodeState()))
                 .compose(checked -> now.nodeState()
-                        .map(state -> checks.run(state, aclLines).compose(done -> ownSettings.check(state)))
+                        .map(state -> checks.run(state, aclLines).compose(done -> readOwnSettings(state)))
                         .orElseGet(Future::succeededFuture))
                 .compose(checked -> node.run(ConditionQueries.OBSTACLES))
                 .compose(replies -> ownObstacle(replies).onSuccess(own -> publish(server, replies, own)))
@@ -159,7 +176,7 @@ public final class ConditionReporter {
         String defaultUser = users.map(all -> all.get("default")).orElse("");
         admission.check(
                 ConditionQueries.bind(replies), server.runId() + defaultUser + ConditionQueries.admission(replies));
-        Optional<WriteObstacle> paused = pause.check();
+        Optional<WriteObstacle> paused = checkPause();
         return own.or(admission::obstacle).or(() -> paused);
     }
 
@@ -170,12 +187,55 @@ public final class ConditionReporter {
                 .withUserRules(userRules)
                 .withChecks(host, checks.failed())
                 .withSettings(ConditionQueries.replicationSettings(replies))
-                .withOwnSettings(ownSettings.found())
+                .withOwnSettings(ownSettings)
                 .withAdvisedBacklog(node.view()
                         .map(state -> backlog.check(
                                 state, ConditionQueries.backlogBytes(replies), System.nanoTime() / 1_000_000))
                         .orElse(OptionalLong.empty()))
                 .withImport(imports.found(System.nanoTime()))
                 .withProcess(server.release(), boot.guard())));
+    }
+
+    /**
+     * Detects a {@code CLIENT PAUSE WRITE}, which most servers do not report. During such a pause a server blocks every
+     * script, even an empty one, but still answers the agent's other queries.
+     *
+     * <p>Returns an obstacle if writes are paused. Call each time the node has replied on the main connection.
+     */
+    private Optional<WriteObstacle> checkPause() {
+        if (scriptReply.isComplete()) {
+            unansweredChecks = 0;
+            scriptReply = side.run(EMPTY_SCRIPT);
+        } else {
+            unansweredChecks++;
+        }
+        return unansweredChecks >= MIN_UNANSWERED_CHECKS ? Optional.of(WriteObstacle.WRITES_PAUSED) : Optional.empty();
+    }
+
+    /** Finds the operator's values of the settings that the agent has replaced, or would replace. */
+    private Future<Void> readOwnSettings(ReportedNodeState state) {
+        Map<String, String> wanted = OwnSettings.replacements(state.isStandalone());
+        credentials.ifPresent(agent -> {
+            wanted.put(ReplicationLogin.USER, agent.user().orElse(""));
+            wanted.put(ReplicationLogin.PASSWORD, agent.password().reveal());
+        });
+        List<RedisRequest> queries =
+                wanted.keySet().stream().map(RedisRequest::configGet).toList();
+        Future<List<NodeReply>> current =
+                settings.isConfigured(state.runId()) ? Future.succeededFuture(List.of()) : node.run(queries);
+        return current.map(replies -> {
+            SortedMap<String, String> own = new TreeMap<>();
+            replies.forEach(reply -> own.putAll(reply.fields()));
+            own.putAll(settings.originalValues());
+            if (!"".equals(own.get(ReplicationLogin.PASSWORD))) {
+                // The node keeps its login, and a password must not be reported.
+                own.remove(ReplicationLogin.USER);
+                own.remove(ReplicationLogin.PASSWORD);
+            }
+            own.keySet().retainAll(wanted.keySet());
+            own.entrySet().removeAll(wanted.entrySet());
+            ownSettings = new OwnSettings(own);
+            return null;
+        });
     }
 }

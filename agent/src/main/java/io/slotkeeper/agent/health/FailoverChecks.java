@@ -2,10 +2,9 @@ package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.Credentials;
-import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
-import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.protocol.FailoverCheck;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
@@ -54,18 +53,16 @@ public final class FailoverChecks {
             "CLUSTER RESET");
 
     private final AgentOptions options;
-    private final NodeCommands node;
-    private final NodeProcess process;
+    private final NodeWatch node;
     private final Supplier<Optional<String>> hookFailure;
     private final Map<FailoverCheck, String> failed = new EnumMap<>(FailoverCheck.class);
     private List<Object> checkedState = List.of();
 
     /** @param hookFailure supplies how the last run of the role hook has failed */
-    public FailoverChecks(
-            AgentOptions options, NodeCommands node, NodeProcess process, Supplier<Optional<String>> hookFailure) {
+    public FailoverChecks(AgentOptions options, NodeWatch node, Supplier<Optional<String>> hookFailure) {
         this.options = options;
         this.node = node;
-        this.process = process;
+
         this.hookFailure = hookFailure;
     }
 
@@ -89,7 +86,7 @@ public final class FailoverChecks {
     }
 
     private Future<Void> checkProcess(String runId) {
-        return process.canKill(runId).map(can -> {
+        return node.process().canKill(runId).map(can -> {
             record(FailoverCheck.KILL, Optional.of("").filter(none -> CAN_SEE_PROCESSES && !can));
             return null;
         });

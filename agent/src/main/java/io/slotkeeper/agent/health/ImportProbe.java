@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -8,7 +9,6 @@ import io.slotkeeper.core.protocol.UnfinishedImport;
 import io.slotkeeper.core.slot.KeySlot;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,10 +20,9 @@ import java.util.regex.Pattern;
 final class ImportProbe {
     private static final int SLOT = KeySlot.of(UnfinishedImport.KEY.getBytes(StandardCharsets.US_ASCII));
     /** Unlike EXISTS and GET, this does not count as a keyspace miss in the server's statistics. */
-    private static final List<RedisRequest> EXISTS = List.of(RedisRequest.of("MEMORY", "USAGE", UnfinishedImport.KEY));
+    private static final RedisRequest EXISTS = RedisRequest.of("MEMORY", "USAGE", UnfinishedImport.KEY);
     /** Reads only the start of the marker, which holds the source and a counter. */
-    private static final List<RedisRequest> READ =
-            List.of(RedisRequest.of("GETRANGE", UnfinishedImport.KEY, "0", "511"));
+    private static final RedisRequest READ = RedisRequest.of("GETRANGE", UnfinishedImport.KEY, "0", "511");
 
     private static final Pattern SOURCE = Pattern.compile("\"source\"\\s*:\\s*\"(rediss?://[\\w.:%\\[\\]-]+)\"");
     /** An import rewrites its marker every second, but may wait longer for a source to start its full sync. */
@@ -46,16 +45,12 @@ final class ImportProbe {
             return Future.succeededFuture();
         }
         return node.run(EXISTS)
-                .compose(size ->
-                        size.get(0).isError() || size.get(0).text().isEmpty() ? Future.succeededFuture("") : read())
+                .compose(size -> size.isAbsent()
+                        ? Future.succeededFuture("")
+                        : node.run(READ).map(NodeReply::text))
                 .onSuccess(text -> onMarker(text, System.nanoTime()))
                 .<Void>mapEmpty()
                 .otherwiseEmpty();
-    }
-
-    private Future<String> read() {
-        return node.run(READ)
-                .map(replies -> replies.get(0).isError() ? "" : replies.get(0).text());
     }
 
     void onMarker(String text, long nowNanos) {

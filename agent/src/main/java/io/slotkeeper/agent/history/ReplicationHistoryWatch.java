@@ -113,7 +113,7 @@ public final class ReplicationHistoryWatch {
     }
 
     private Future<Void> check(ReportedNodeState nodeState) {
-        return query().compose(replies -> {
+        return StaleReplica.runEvenIfStale(node, QUERIES).compose(replies -> {
             if (replies.subList(0, 4).stream().anyMatch(NodeReply::isError)) {
                 return Future.succeededFuture();
             }
@@ -165,13 +165,6 @@ public final class ReplicationHistoryWatch {
         return due ? writeMarker(report, replication, changes) : Future.succeededFuture();
     }
 
-    private Future<List<NodeReply>> query() {
-        return node.run(QUERIES)
-                .compose(replies -> StaleReplica.hasRefused(replies)
-                        ? StaleReplica.run(node, QUERIES)
-                        : Future.succeededFuture(replies));
-    }
-
     private void diagnoseLink(InfoReply replication, long uptimeSeconds) {
         if (!ReplicationLinkDiagnosis.isDue(replication, uptimeSeconds)) {
             linkProblem = "";
@@ -212,14 +205,13 @@ public final class ReplicationHistoryWatch {
     private Future<Void> writeMarker(DataReport report, InfoReply replication, long changes) {
         ReplicationHistory next = dataTracker.nextHistory(replication.text("master_replid"), replication.offset());
         List<String> words = HistoryMarker.command(next);
-        return node.run(List.of(RedisRequest.of(words.get(0), words.subList(1, words.size()))))
-                .map(replies -> {
-                    if (replies.get(0).isError()) {
+        return node.run(RedisRequest.of(words.get(0), words.subList(1, words.size())))
+                .map(reply -> {
+                    if (reply.isError()) {
                         // The marker can fail like any other write, for example when memory is full. The next check
                         // retries.
-                        LOG.debug(
-                                "The node rejected the replication history marker: {}",
-                                replies.get(0).error());
+
+                        LOG.debug("The node rejected the replication history marker: {}", reply.error());
                     } else {
                         changesAtLastMarker = changes + 1;
                         publish(report.withHistory(next), replication);

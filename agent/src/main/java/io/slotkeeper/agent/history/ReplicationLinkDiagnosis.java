@@ -24,21 +24,11 @@ import org.slf4j.LoggerFactory;
  * {@code masteruser} and {@code masterauth}. Those values are never logged or reported. An outdated password
  * is renewed; see {@link ReplicationLogin}. Runs on the agent's event loop.
  */
-final class ReplicationLinkDiagnosis {
+record ReplicationLinkDiagnosis(Vertx vertx, AgentOptions options, NodeSettings settings) {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationLinkDiagnosis.class);
     private static final long DOWN_THRESHOLD_SECONDS = 2;
     /** The grace period after startup, during which it is normal that the link has never been up. */
     private static final long STARTUP_GRACE_SECONDS = 10;
-
-    private final Vertx vertx;
-    private final AgentOptions options;
-    private final NodeSettings settings;
-
-    ReplicationLinkDiagnosis(Vertx vertx, AgentOptions options, NodeSettings settings) {
-        this.settings = settings;
-        this.vertx = vertx;
-        this.options = options;
-    }
 
     /**
      * Returns whether the link has been down long enough to indicate a problem. A full sync in progress is not a

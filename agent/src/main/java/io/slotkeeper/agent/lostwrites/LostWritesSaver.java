@@ -3,7 +3,6 @@ package io.slotkeeper.agent.lostwrites;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.process.ProcessFiles;
 import io.slotkeeper.bus.connection.TimeLimit;
@@ -170,12 +169,11 @@ public final class LostWritesSaver {
             readValues(current);
         } else if (!current.rechecked && System.nanoTime() - current.beganNanos > CATCH_UP_NANOS) {
             current.rechecked = true;
-            current.tail.onSuccess(tail -> node.run(RedisRequest.INFO_REPLICATION)
-                    .onSuccess(reply -> {
-                        if (reply.info().lowestAcknowledgedOffset().orElse(0) < tail.end()) {
-                            readValues(current);
-                        }
-                    }));
+            current.tail.onSuccess(tail -> node.info("replication").onSuccess(info -> {
+                if (info.lowestAcknowledgedOffset().orElse(0) < tail.end()) {
+                    readValues(current);
+                }
+            }));
         }
     }
 
@@ -260,8 +258,8 @@ public final class LostWritesSaver {
             // A partial resync, as after a switchover, proves that the successor has everything.
             return node.view()
                     .filter(ReportedNodeState::linkUp)
-                    .map(view -> node.run(RedisRequest.INFO_REPLICATION)
-                            .map(reply -> reply.info().resumed().replicationId().equals(stream))
+                    .map(view -> node.info("replication")
+                            .map(info -> info.resumed().replicationId().equals(stream))
                             .otherwise(false)
                             .map(continued -> continued
                                     ? Outcome.DONE
@@ -291,5 +289,39 @@ public final class LostWritesSaver {
 
     public void stop() {
         capture.ifPresent(old -> old.abandoned = true);
+    }
+
+    /**
+     * One attempt to save what a process holds of the stream that the node has served. The commands are copied at once, because a replica
+     * does not serve its backlog. The values are read only when a failover is likely, because that takes the server's time.
+     */
+    private static final class Capture {
+        final String runId;
+        final long beganNanos = System.nanoTime();
+        final Future<Tail> tail;
+
+        /** Completes with the reasons why the entries lack writes. Empty until the values are needed. */
+        Optional<Future<List<String>>> entries = Optional.empty();
+
+        /** Whether the replicas were asked a moment after the fence if they have caught up. */
+        boolean rechecked;
+
+        /** Whether this attempt reads the AOF because the backlog could not be read. */
+        boolean isFallback;
+
+        volatile boolean abandoned;
+
+        Capture(String runId, Future<Tail> tail) {
+            this.runId = runId;
+            this.tail = tail;
+        }
+
+        boolean mayFallBack() {
+            return !isFallback && tail.succeeded() && tail.result().isUnreadable();
+        }
+
+        boolean isComplete() {
+            return entries.filter(Future::isComplete).isPresent();
+        }
     }
 }

@@ -88,7 +88,7 @@ final class BatchRollback {
 
     /** Rolls back whatever is pending. Completes at once if nothing is. */
     Future<Void> run() {
-        return Retry.until(this::rollBackNextSlot, Future::succeededFuture).mapEmpty();
+        return Retry.until(this::rollBackNextSlot).mapEmpty();
     }
 
     /** Rolls back one slot. Returns a value when no slot is left. */

@@ -54,8 +54,8 @@ final class FailedBatches {
         unconfirmed.removeIf(key -> slots.contains(slotOf(key)));
     }
 
-    Set<Buffer> timedOut() {
-        return timedOut;
+    boolean hasTimedOut(Buffer key) {
+        return timedOut.contains(key);
     }
 
     boolean isUnconfirmed(Buffer key) {

@@ -3,8 +3,8 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * Remembers, for the most recent copies, the position in the target's replication history at which the target had all
@@ -13,14 +13,7 @@ import java.util.Optional;
 public final class FinishedCopies {
     private static final int MAX_ENTRIES = 64;
 
-    private final Map<SlotSet, ReplicationPosition> points = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<SlotSet, ReplicationPosition> eldest) {
-            return size() > MAX_ENTRIES;
-        }
-    };
+    private final SequencedMap<SlotSet, ReplicationPosition> points = new LinkedHashMap<>();
 
     /** Forgets all earlier copies that overlap these slots. Call it when a new copy starts. */
     public void forget(SlotSet slots) {
@@ -29,6 +22,9 @@ public final class FinishedCopies {
 
     public void remember(SlotSet slots, ReplicationPosition point) {
         points.put(slots, point);
+        if (points.size() > MAX_ENTRIES) {
+            points.pollFirstEntry();
+        }
     }
 
     /**
@@ -36,7 +32,7 @@ public final class FinishedCopies {
      * even one from the leader.
      */
     void markKeysLost(SlotSet slots) {
-        points.put(slots, ReplicationPosition.NOWHERE);
+        remember(slots, ReplicationPosition.NOWHERE);
     }
 
     /**

@@ -33,12 +33,13 @@ final class HiddenKeys {
      * permission cannot be mistaken for "no".
      */
     static Future<Boolean> areHiddenBy(NodeCommands node) {
-        return node.serving().run(RedisRequest.INFO_SERVER).compose(reply -> {
-            if (reply.isError()) {
-                return Future.failedFuture(reply.error());
-            }
-            return Future.succeededFuture(reply.info().supports(Capability.HIDES_KEYS));
-        });
+        return query(node.serving(), RedisRequest.INFO_SERVER)
+                .map(reply -> reply.info().supports(Capability.HIDES_KEYS));
+    }
+
+    private static Future<NodeReply> query(NodeCommands node, RedisRequest request) {
+        return node.run(request)
+                .compose(reply -> reply.isError() ? Future.failedFuture(reply.error()) : Future.succeededFuture(reply));
     }
 
     /**
@@ -68,10 +69,7 @@ final class HiddenKeys {
      * the source node, and a count of zero proves nothing after that.
      */
     static Future<Void> requireVisible(NodeCommands node, SlotSet slots) {
-        return node.run(SlotRequests.CLUSTER_NODES).compose(reply -> {
-            if (reply.isError()) {
-                return Future.failedFuture(reply.error());
-            }
+        return query(node, SlotRequests.CLUSTER_NODES).compose(reply -> {
             ClusterNodeLine self = ClusterNodesReply.parse(reply.text()).myself();
             SlotSet hidden = slots.minus(self.slots()).minus(self.importingSlots());
             return hidden.isEmpty()

@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.copy.SlotRequests;
+import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
@@ -11,6 +12,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -23,6 +26,8 @@ final class KeyLister {
     private static final int FIRST_BATCH_KEYS = 16;
 
     private static final int MAX_BATCH_BYTES = 1 << 20;
+    /** Deleting a batch of this size blocks clients for about a third of a millisecond, and replicas for twice as long. */
+    private static final int DELETION_KEYS = 96;
 
     private final NodeCommands node;
     private final Deque<SlotKeyCount> remainingSlots;
@@ -100,5 +105,56 @@ final class KeyLister {
         }
         batchKeys = Math.min(maxBatchKeys, 1 + MAX_BATCH_BYTES / longest);
         return slots;
+    }
+
+    /**
+     * Deletes the keys of slots in small batches, so that the node serves its clients in between. Returns whether the last slot was reached
+     * before the deadline.
+     *
+     * @param holder the node that lists the keys
+     * @param deleter deletes one batch of keys, which are grouped by slot
+     * @param deadlineNanos no step starts after this deadline, not even the first: a newer command may have created new copies by then
+     */
+    static Future<Boolean> deleteAll(
+            NodeCommands holder,
+            Function<List<List<NodeReply>>, Future<?>> deleter,
+            List<SlotKeyCount> slots,
+            long deadlineNanos) {
+        KeyLister lister = new KeyLister(holder, slots, DELETION_KEYS);
+        return Retry.until(() -> {
+            boolean inTime = System.nanoTime() - deadlineNanos <= 0;
+            return inTime && lister.hasNext()
+                    ? lister.next()
+                            .compose(names -> names.isEmpty() ? Future.succeededFuture() : deleter.apply(names))
+                            .map(Optional.empty())
+                    : Future.succeededFuture(Optional.of(inTime));
+        });
+    }
+
+    /**
+     * Deletes the keys of each slot with one {@code UNLINK}. A node that imports a slot refuses a multi-key command if
+     * one key is missing, and it treats an expired key as missing. In that case the keys are deleted one by one.
+     */
+    static Future<?> unlink(NodeCommands node, List<List<NodeReply>> slots) {
+        List<RedisRequest> grouped = new ArrayList<>();
+        slots.forEach(names -> grouped.addAll(unlinkRequests(names)));
+        return node.run(grouped).compose(replies -> {
+            requireAllowed(replies);
+            List<RedisRequest> individual = new ArrayList<>();
+            for (int i = 0; i < slots.size(); i++) {
+                if (replies.get(2 * i + 1).isError()) {
+                    slots.get(i).forEach(name -> individual.addAll(unlinkRequests(List.of(name))));
+                }
+            }
+            return individual.isEmpty() ? Future.succeededFuture() : node.run(individual);
+        });
+    }
+
+    static List<RedisRequest> unlinkRequests(List<NodeReply> names) {
+        RedisRequest unlink = RedisRequest.of("UNLINK");
+        for (NodeReply name : names) {
+            unlink.arg(name.bytes());
+        }
+        return List.of(RedisRequest.ASKING, unlink);
     }
 }

@@ -2,6 +2,7 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
@@ -13,9 +14,9 @@ import io.slotkeeper.core.protocol.SlotUsage;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,7 +24,7 @@ import java.util.TreeMap;
  * Measures the memory usage of each slot. It sends one short pipeline at a time, so the node serves its clients in
  * between. The handler keeps no state: the leader continues a long measurement with the cursor from the reply.
  */
-public final class MeasureSlotsHandler {
+public record MeasureSlotsHandler(NodeCommands node) {
     /** Measuring this many keys takes the node less than a millisecond. */
     private static final int STEP_KEYS = 256;
 
@@ -42,17 +43,11 @@ public final class MeasureSlotsHandler {
     /** The number of elements from which the server estimates a collection. Its default of 5 is too inaccurate. */
     private static final int ELEMENT_SAMPLES = 64;
 
-    private final NodeCommands node;
-
-    public MeasureSlotsHandler(NodeCommands node) {
-        this.node = node;
-    }
-
     public Future<Outcome> handle(MeasureSlots command) {
         // A replica serves its primary's keys only after READONLY.
         return run(List.of(RedisRequest.of("READONLY"), SlotRequests.CLUSTER_NODES, RedisRequest.INFO_MEMORY))
                 .compose(replies -> servedSlots(replies.get(1)).containsAll(command.slots())
-                        ? new Measurement(command, replies.get(2).info()).start()
+                        ? Retry.until(new Measurement(command, replies.get(2).info())::step)
                         : Future.succeededFuture(Outcome.failed("the node does not serve all slots of its shard")))
                 .recover(Outcome::fromFailure);
     }
@@ -69,19 +64,17 @@ public final class MeasureSlotsHandler {
         if (requests.isEmpty()) {
             return Future.succeededFuture(List.of());
         }
-        return node.run(requests).compose(replies -> {
-            String error = Outcome.ofReplies(replies).text();
-            return error.isEmpty() ? Future.succeededFuture(replies) : Future.failedFuture(error);
-        });
+        return node.run(requests)
+                .compose(replies -> NodeReply.requireAccepted(replies, error -> "the node refused: " + error));
     }
 
-    /** The work for one command. Steps are chained by callbacks instead of nested futures, because there are many. */
+    /** The work for one command.  */
     private final class Measurement {
         private final MeasureSlots command;
         private final InfoReply memory;
         private final long startNanos = System.nanoTime();
         private final SortedMap<Integer, SlotUsage> usage = new TreeMap<>();
-        private final Promise<Outcome> result = Promise.promise();
+
         /** The server's cursor for a scan, and the next slot for the other methods. */
         private long cursor;
 
@@ -94,24 +87,16 @@ public final class MeasureSlotsHandler {
             this.cursor = command.cursor();
         }
 
-        Future<Outcome> start() {
-            nextStep();
-            return result.future();
-        }
-
-        private void nextStep() {
+        /** Runs one step. Returns the outcome when the command has ended. */
+        Future<Optional<Outcome>> step() {
             Future<Void> step = switch (command.method()) {
                 case SLOT_STATS -> readStats();
                 case SCAN -> scan();
                 case SAMPLE -> sample();
             };
-            step.onFailure(result::fail).onSuccess(done -> {
-                if (cursor != 0 && (System.nanoTime() - startNanos) / 1_000_000 < command.maxMillis()) {
-                    nextStep();
-                } else {
-                    result.complete(outcome());
-                }
-            });
+            return step.map(done -> cursor != 0 && (System.nanoTime() - startNanos) / 1_000_000 < command.maxMillis()
+                    ? Optional.empty()
+                    : Optional.of(outcome()));
         }
 
         private Outcome outcome() {
@@ -180,7 +165,7 @@ public final class MeasureSlotsHandler {
         }
 
         private Future<Void> sample(int slot, long keys) {
-            int size = (int) Math.max(MIN_SAMPLE_KEYS, Math.min(STEP_KEYS, keys / SAMPLE_RATIO));
+            int size = Math.clamp(keys / SAMPLE_RATIO, MIN_SAMPLE_KEYS, STEP_KEYS);
             return run(List.of(SlotRequests.listKeys(slot, size).truncateReplyAfter(STEP_NAME_BYTES)))
                     .compose(names -> measure(names.get(0).elements()))
                     .map(measured -> {

@@ -13,6 +13,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Builds {@code MIGRATE} requests to one target and interprets the replies. The requests contain passwords and must
@@ -37,34 +38,16 @@ final class MigrateCommand {
     }
 
     /**
-     * Returns a request that moves keys of one slot. If the target does not respond, the node is blocked for at most
-     * the timeout.
+     * Returns a request for keys of one slot. Keys that the target already has stay unchanged. If the target does not respond, the node is
+     * blocked for at most the timeout.
      */
-    RedisRequest moveRequest(List<Buffer> keys, long timeoutMillis) {
-        return request(keys, List.of(), timeoutMillis);
-    }
-
-    /** Returns a request that copies keys of one slot. Keys that the target already has stay unchanged. */
-    RedisRequest copyRequest(List<Buffer> keys, long timeoutMillis) {
-        return request(keys, List.of("COPY"), timeoutMillis);
-    }
-
-    private RedisRequest request(List<Buffer> keys, List<String> options, long timeoutMillis) {
-        RedisRequest request = RedisRequest.of("MIGRATE")
-                .arg(address)
-                .arg(target.port())
-                .arg("")
-                .arg(DATABASE)
+    RedisRequest request(List<Buffer> keys, long timeoutMillis, String... options) {
+        RedisRequest request = RedisRequest.of("MIGRATE", address, Integer.toString(target.port()), "", DATABASE)
                 .arg(timeoutMillis);
-        options.forEach(request::arg);
+        Stream.of(options).forEach(request::arg);
         credentials.ifPresent(login -> {
-            if (login.user().isPresent()) {
-                request.arg("AUTH2")
-                        .arg(login.user().get())
-                        .arg(login.password().reveal());
-            } else {
-                request.arg("AUTH").arg(login.password().reveal());
-            }
+            login.user().ifPresentOrElse(user -> request.arg("AUTH2").arg(user), () -> request.arg("AUTH"));
+            request.arg(login.password().reveal());
         });
         request.arg("KEYS");
         keys.forEach(request::arg);
@@ -72,13 +55,11 @@ final class MigrateCommand {
     }
 
     /**
-     * Returns the failure message, or an empty string on success. The message starts with a {@link MoveProblem} code if
+     * Returns the failure message for an error reply. The message starts with a {@link MoveProblem} code if
      * the operator has to intervene.
      */
     String describeError(NodeReply reply) {
-        if (!reply.isError()) {
-            return "";
-        }
+
         String error = reply.error();
         String targetLabel = "target " + target.host() + ":" + target.port();
         if (error.contains("OOM ")) {

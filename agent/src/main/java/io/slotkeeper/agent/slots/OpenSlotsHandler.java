@@ -15,7 +15,6 @@ import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
-import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -109,7 +108,8 @@ public final class OpenSlotsHandler {
     }
 
     private List<OpenSlot> open(SlotSet slots) {
-        return node.view().map(ReportedNodeState::anomalies).orElse(TopologyAnomalies.NONE).openSlots().stream()
+        return node.view().stream()
+                .flatMap(view -> view.anomalies().openSlots().stream())
                 .flatMap(open -> open.slots().intersect(slots).stream()
                         .mapToObj(slot -> new OpenSlot(slot, open.direction(), open.peer())))
                 .toList();

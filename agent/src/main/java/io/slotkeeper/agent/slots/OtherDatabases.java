@@ -47,11 +47,9 @@ record OtherDatabases(SlotSet slots, long keys) {
 
     private static Future<NodeReply> lastReply(WatchedNode node, List<RedisRequest> requests) {
         return node.run(requests)
-                .compose(replies -> replies.stream()
-                        .filter(NodeReply::isError)
-                        .findFirst()
-                        .map(refusal -> Future.<NodeReply>failedFuture(
-                                "the keys in databases other than 0 cannot be counted: " + refusal.error()))
+                .compose(replies -> NodeReply.firstError(replies)
+                        .map(error -> Future.<NodeReply>failedFuture(
+                                "the keys in databases other than 0 cannot be counted: " + error))
                         .orElseGet(() -> Future.succeededFuture(replies.getLast())));
     }
 

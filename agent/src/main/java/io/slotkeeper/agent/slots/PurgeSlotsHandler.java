@@ -5,18 +5,14 @@ import io.slotkeeper.agent.copy.SlotCopy;
 import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
-import io.slotkeeper.agent.node.ClusterNodeLine;
-import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
 import io.slotkeeper.agent.slots.SlotLanes.SlotRequest;
-import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
-import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -26,12 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Deletes leftover keys from slots that the node does not own (see {@link KeyDeletion} and {@link ReplicaLeftovers}). The
+ * Deletes leftover keys from slots that the node does not own (see {@link KeyLister#deleteAll} and {@link ReplicaLeftovers}). The
  * slots are set to IMPORTING meanwhile, because the node otherwise refuses to delete their keys, and Redis 8.4 also
  * hides them. Connections that are still copying keys into the slots are closed first.
  */
@@ -123,13 +118,12 @@ public final class PurgeSlotsHandler {
     }
 
     private Future<?> killCopyConnections(String clients, SlotSet slots) {
-        List<RedisRequest> kills = new ArrayList<>();
-        Matcher copy = COPY_CONNECTION.matcher(clients);
-        while (copy.find()) {
-            if (SlotSet.parse(copy.group(2)).intersects(slots)) {
-                kills.add(RedisRequest.of("CLIENT", "KILL", "ID", copy.group(1)));
-            }
-        }
+        List<RedisRequest> kills = COPY_CONNECTION
+                .matcher(clients)
+                .results()
+                .filter(copy -> SlotSet.parse(copy.group(2)).intersects(slots))
+                .map(copy -> RedisRequest.of("CLIENT", "KILL", "ID", copy.group(1)))
+                .toList();
         return kills.isEmpty() ? Future.succeededFuture() : node.run(kills);
     }
 
@@ -140,10 +134,7 @@ public final class PurgeSlotsHandler {
         }
         if (!initiallyNonEmpty.containsKey(command.slots())) {
             initiallyNonEmpty.put(
-                    command.slots(),
-                    SlotSet.of(nonEmpty.stream()
-                            .map(slot -> SlotRange.of(slot.slot()))
-                            .toList()));
+                    command.slots(), SlotSet.ofSlots(nonEmpty.stream().mapToInt(SlotKeyCount::slot)));
             return node.run(CLIENT_LIST)
                     .compose(clients -> BLOCKED_CLIENT.matcher(clients.text()).find()
                             ? vertx.timer(REDIRECT_WAIT_MILLIS).<Void>mapEmpty()
@@ -154,7 +145,7 @@ public final class PurgeSlotsHandler {
         return whileImporting(
                 command,
                 nonEmpty,
-                () -> KeyDeletion.run(node, nonEmpty, deadlineNanos)
+                () -> KeyLister.deleteAll(node, names -> KeyLister.unlink(node, names), nonEmpty, deadlineNanos)
                         .compose(inTime -> inTime ? countAndPurge(command, validity, deadlineNanos) : unfinished()));
     }
 
@@ -186,8 +177,7 @@ public final class PurgeSlotsHandler {
 
     private Future<Outcome> whileImporting(
             SlotCommand.PurgeSlots command, List<SlotKeyCount> nonEmpty, Supplier<Future<Outcome>> delete) {
-        List<Integer> slots = nonEmpty.stream().map(SlotKeyCount::slot).toList();
-        return setImporting(command, slots)
+        return setImporting(command, nonEmpty.stream().map(SlotKeyCount::slot).toList())
                 .compose(marked -> firstFailure(marked.stream())
                         .map(Future::succeededFuture)
                         .orElseGet(delete));
@@ -202,12 +192,11 @@ public final class PurgeSlotsHandler {
      * assigned to their owner explicitly.
      */
     private Future<List<NodeReply>> setImporting(SlotCommand.PurgeSlots command, List<Integer> slots) {
-        return node.run(SlotRequests.CLUSTER_NODES).compose(reply -> {
-            ClusterNodesReply nodes = ClusterNodesReply.parse(reply.text());
+        return SlotRequests.readNodes(node).compose(nodes -> {
             if (nodes.myself().primary().isPresent()) {
                 return Future.succeededFuture(List.of(NodeReply.error("the node is a replica")));
             }
-            SlotSet owned = nodes.lines().stream().map(ClusterNodeLine::slots).reduce(SlotSet.empty(), SlotSet::union);
+            SlotSet owned = nodes.assignedSlots();
             // Do not skip slots that the node owns: it refuses to set them to IMPORTING, and that error protects their
             // keys.
             SlotSet marked =
@@ -228,7 +217,7 @@ public final class PurgeSlotsHandler {
     }
 
     private static Future<Outcome> unfinished() {
-        return Future.succeededFuture(Outcome.DONE.withStats(new MoveStats(0, 0, 1, 0).toMap()));
+        return Future.succeededFuture(Outcome.doneWithLeft(1));
     }
 
     /**
@@ -237,10 +226,8 @@ public final class PurgeSlotsHandler {
      */
     private Future<Outcome> close(SlotCommand.PurgeSlots command) {
         initiallyNonEmpty.remove(command.slots());
-        return node.run(SlotRequests.CLUSTER_NODES)
-                .map(reply -> OpenSlotGroup.all(
-                                ClusterNodesReply.parse(reply.text()).myself().openSlots())
-                        .intersect(command.slots()))
+        return SlotRequests.readNodes(node)
+                .map(nodes -> OpenSlotGroup.all(nodes.myself().openSlots()).intersect(command.slots()))
                 // Clear all slots, not only the open ones: a Valkey replica may keep an IMPORTING state that its
                 // primary has lost.
                 .compose(openSlots -> openSlots.isEmpty()
@@ -248,13 +235,7 @@ public final class PurgeSlotsHandler {
                         : lanes.send(command.slots().stream()
                                 .mapToObj(slot -> new SlotRequest(slot, SlotRequests.setStable(slot)))
                                 .toList()))
-                .compose(closed -> node.run(RedisRequest.INFO_REPLICATION))
-                .map(NodeReply::info)
-                .compose(info -> info.onlineReplicas() > 0
-                        ? ReplicaConfirmation.await(node, info.offset())
-                        : Future.succeededFuture(true))
-                .compose(confirmed -> confirmed
-                        ? Future.succeededFuture(Outcome.DONE.withStats(new MoveStats(0, 0, 0, 0).toMap()))
-                        : unfinished());
+                .compose(closed -> ReplicaConfirmation.await(node, info -> info.onlineReplicas() > 0))
+                .map(confirmed -> Outcome.doneWithLeft(confirmed ? 0 : 1));
     }
 }

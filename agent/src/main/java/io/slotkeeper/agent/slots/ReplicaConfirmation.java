@@ -1,9 +1,11 @@
 package io.slotkeeper.agent.slots;
 
+import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Waits until a replica has received the writes of a connection. {@code WAIT} alone is not enough. Newer servers wait
@@ -19,9 +21,14 @@ final class ReplicaConfirmation {
     /**
      * Returns whether a replica has acknowledged the writes within the timeout.
      *
-     * @param offset the node's replication offset after the last write
+     * @param needed tests {@code INFO replication} for a replica to wait for; without one, the result is true
      */
-    static Future<Boolean> await(NodeCommands node, long offset) {
+    static Future<Boolean> await(NodeCommands node, Predicate<InfoReply> needed) {
+        return node.info("replication")
+                .compose(info -> needed.test(info) ? await(node, info.offset()) : Future.succeededFuture(true));
+    }
+
+    private static Future<Boolean> await(NodeCommands node, long offset) {
         return node.run(List.of(waitRequest(FIRST_WAIT_MILLIS), RedisRequest.INFO_REPLICATION))
                 .compose(replies ->
                         replies.get(0).number() > 0 || replies.get(1).info().isConfirmed(offset)

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * full sync would also work, but would leave the shard without a usable replica meanwhile. Runs on the agent's event
  * loop.
  */
-final class ReplicaLeftovers {
+record ReplicaLeftovers(Vertx vertx, AgentOptions options, NodeCommands node) {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaLeftovers.class);
     /** The {@code DUMP} payload of an empty string, in the format of Redis 6.2. */
     private static final byte[] EMPTY_STRING_PAYLOAD = HexFormat.of().parseHex("000009008d690d8c5bf9c16b");
@@ -50,22 +50,12 @@ final class ReplicaLeftovers {
     private static final Pattern ONLINE_REPLICA =
             Pattern.compile("^slave\\d+:ip=([^,]+),port=([1-9]\\d*),state=online", Pattern.MULTILINE);
 
-    private final Vertx vertx;
-    private final AgentOptions options;
-    private final NodeCommands node;
-
     /**
      * The leftover keys of one replica.
      *
      * @param onlineReplicas the number of replicas that are connected to the primary
      */
     record Found(RedisAddress replica, List<SlotKeyCount> slots, long onlineReplicas) {}
-
-    ReplicaLeftovers(Vertx vertx, AgentOptions options, NodeCommands node) {
-        this.vertx = vertx;
-        this.options = options;
-        this.node = node;
-    }
 
     /**
      * Returns any replica that has keys in these slots. Replicas that do not respond or do not replicate are skipped,
@@ -108,9 +98,7 @@ final class ReplicaLeftovers {
 
     private static boolean isReplicating(NodeReply replication, InfoReply primaryInfo) {
         InfoReply info = replication.info();
-        return !info.isPrimary()
-                && info.text("master_link_status").equals("up")
-                && info.text("master_replid").equals(primaryInfo.text("master_replid"));
+        return info.linkUp() && info.text("master_replid").equals(primaryInfo.text("master_replid"));
     }
 
     /**
@@ -122,7 +110,7 @@ final class ReplicaLeftovers {
     Future<Boolean> delete(Found found, long deadlineNanos) {
         SideConnection replica = new SideConnection(vertx, options, found.replica());
         NodeCommands lister = lists -> TimeLimit.within(vertx, REPLY_TIMEOUT_MILLIS, replica.run(lists));
-        return KeyDeletion.run(
+        return KeyLister.deleteAll(
                         lister, names -> createAndUnlink(names, found.onlineReplicas()), found.slots(), deadlineNanos)
                 .map(true)
                 .recover(e -> {
@@ -145,15 +133,10 @@ final class ReplicaLeftovers {
                     .arg(TTL_MILLIS)
                     .arg(EMPTY_STRING_PAYLOAD)
                     .arg("REPLACE"));
-            requests.addAll(KeyDeletion.unlinkRequests(List.of(name)));
+            requests.addAll(KeyLister.unlinkRequests(List.of(name)));
         });
         // Wait for the replicas; otherwise the next listing would return the same keys.
         requests.add(RedisRequest.of("WAIT", Long.toString(onlineReplicas), "100"));
-        return node.run(requests)
-                .compose(replies -> replies.stream()
-                        .filter(NodeReply::isError)
-                        .findFirst()
-                        .map(refused -> Future.failedFuture(refused.error()))
-                        .orElse(Future.succeededFuture()));
+        return node.run(requests).compose(replies -> NodeReply.requireAccepted(replies, error -> error));
     }
 }

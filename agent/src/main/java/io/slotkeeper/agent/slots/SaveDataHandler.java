@@ -6,7 +6,6 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.agent.SaveProgress;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -38,7 +37,7 @@ public final class SaveDataHandler {
     /** @param name the node's address, for messages */
     public SaveDataHandler(Vertx vertx, NodeCommands node, String name) {
         this.vertx = vertx;
-        this.node = node.serving();
+        this.node = node;
         this.name = name;
     }
 
@@ -54,9 +53,7 @@ public final class SaveDataHandler {
 
     private Future<Outcome> poll(SaveProgress progress, long replyNanos) {
         return node.run(READ).compose(replies -> {
-            InfoReply info = InfoReply.parse(replies.get(0).text()
-                    + replies.get(1).text()
-                    + replies.get(2).text());
+            InfoReply info = InfoReply.of(replies.subList(0, 3));
             String fsync = replies.get(3).fields().getOrDefault("appendfsync", "no");
             SaveProgress.Step step = progress.next(reading(info, fsync), System.nanoTime());
             return switch (step) {
@@ -105,7 +102,7 @@ public final class SaveDataHandler {
     }
 
     private static Future<Outcome> reply(long remaining) {
-        return Future.succeededFuture(Outcome.DONE_FRESH.withStats(new MoveStats(0, 0, remaining, 0).toMap()));
+        return Future.succeededFuture(Outcome.doneWithLeft(remaining).markFresh());
     }
 
     private Future<Outcome> failure(String cause) {

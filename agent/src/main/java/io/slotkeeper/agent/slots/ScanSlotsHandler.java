@@ -2,21 +2,24 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
+import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
 import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 
 /**
  * Measures the memory usage of the keys in some slots, in small steps so that the node serves its clients in between. A
@@ -24,22 +27,17 @@ import java.util.function.Consumer;
  * one.
  */
 public final class ScanSlotsHandler {
-    /** Returns the total size of the given keys and the size of the largest. */
-    private static final String MEASURE_KEYS_SCRIPT = "local sum, most = 0, 0 "
-            + "for i = 1, #KEYS do "
-            + "local bytes = redis.call('MEMORY', 'USAGE', KEYS[i]) "
+    /** The end of a script that returns the total size of its {@code keys} and the size of the largest. */
+    private static final String SUM_SIZES = "local sum, most = 0, 0 "
+            + "for i = 1, #keys do "
+            + "local bytes = redis.call('MEMORY', 'USAGE', keys[i]) "
             + "if bytes then sum = sum + bytes; if bytes > most then most = bytes end end "
             + "end "
             + "return {sum, most}";
 
-    /** Returns the same two values for all keys of a slot. */
+    private static final String MEASURE_KEYS_SCRIPT = "local keys = KEYS " + SUM_SIZES;
     private static final String MEASURE_SLOT_SCRIPT =
-            "local keys, sum, most = redis.call('CLUSTER', 'GETKEYSINSLOT', ARGV[1], ARGV[2]), 0, 0 "
-                    + "for i = 1, #keys do "
-                    + "local bytes = redis.call('MEMORY', 'USAGE', keys[i]) "
-                    + "if bytes then sum = sum + bytes; if bytes > most then most = bytes end end "
-                    + "end "
-                    + "return {sum, most}";
+            "local keys = redis.call('CLUSTER', 'GETKEYSINSLOT', ARGV[1], ARGV[2]) " + SUM_SIZES;
 
     /** Small slots are measured together up to this many keys, which takes the node about half a millisecond. */
     private static final int SMALL_STEP_KEYS = 64;
@@ -73,9 +71,6 @@ public final class ScanSlotsHandler {
         this.node = node;
     }
 
-    /** A slot and its number of keys. */
-    private record CountedSlot(int slot, long keys) {}
-
     /** A chunk of the keys of one slot. */
     private record KeyChunk(int slot, List<byte[]> keys) {}
 
@@ -83,22 +78,19 @@ public final class ScanSlotsHandler {
         // A replica serves its primary's keys only after READONLY.
         return node.run(RedisRequest.of("READONLY"))
                 .compose(allowed -> node.run(SlotRequests.count(command.slots())))
-                .compose(counts -> new Scan(command, validity, counts).run());
+                .compose(counts -> Retry.until(new Scan(command, validity, counts)::step));
     }
 
-    /**
-     * One scan of some slots. The steps are chained by callbacks instead of nested futures, because there may be very
-     * many.
-     */
+    /** One scan of some slots. */
     private final class Scan {
         private final Validity validity;
         private final long bigKeyBytes;
         private final long startNanos = System.nanoTime();
-        private final Promise<Outcome> result = Promise.promise();
+
         /** Slots that the script measures entirely on the node, without sending key names to the agent. */
-        private final Deque<CountedSlot> smallSlots = new ArrayDeque<>();
+        private final Deque<SlotKeyCount> smallSlots = new ArrayDeque<>();
         /** Slots whose keys must be listed. They are listed one at a time, because each may have many keys. */
-        private final Deque<CountedSlot> slotsToList = new ArrayDeque<>();
+        private final Deque<SlotKeyCount> slotsToList = new ArrayDeque<>();
 
         private final Deque<KeyChunk> listed = new ArrayDeque<>();
         private final List<SlotRange> bigKeySlots = new ArrayList<>();
@@ -111,109 +103,92 @@ public final class ScanSlotsHandler {
             bigKeyBytes = command.bigKeyBytes();
             int[] slots = command.slots().stream().toArray();
             for (int i = 0; i < slots.length; i++) {
-                CountedSlot counted = new CountedSlot(slots[i], counts.get(i).number());
+                SlotKeyCount counted = new SlotKeyCount(slots[i], counts.get(i).number());
                 keys += counted.keys();
                 (scriptsAllowed && counted.keys() <= CHUNK_KEYS ? smallSlots : slotsToList).add(counted);
             }
         }
 
-        Future<Outcome> run() {
-            nextStep();
-            return result.future();
-        }
-
-        private void nextStep() {
+        /** Runs one step. Returns the outcome when the scan has ended. */
+        Future<Optional<Outcome>> step() {
             if (validity.remainingNanos(0) < -OVERDUE_NANOS) {
-                result.complete(Outcome.failed("the key sizes could not be measured before the deadline"));
-            } else if (!listed.isEmpty()) {
-                measureKeys();
-            } else if (!smallSlots.isEmpty()) {
-                measureSlots();
-            } else if (!slotsToList.isEmpty()) {
-                sample(slotsToList.remove());
-            } else {
-                result.complete(
-                        Outcome.DONE.withStats(new ScanStats(keys, bytes, SlotSet.of(bigKeySlots), biggest).toMap()));
+                return Future.succeededFuture(
+                        Optional.of(Outcome.failed("the key sizes could not be measured before the deadline")));
             }
+            if (!listed.isEmpty()) {
+                return measureKeys(listed.remove());
+            }
+            if (!smallSlots.isEmpty()) {
+                return measureSlots();
+            }
+            if (!slotsToList.isEmpty()) {
+                return list(slotsToList.remove().slot());
+            }
+            ScanStats stats = new ScanStats(keys, bytes, SlotSet.of(bigKeySlots), biggest);
+            return Future.succeededFuture(Optional.of(Outcome.DONE.withStats(stats.toMap())));
         }
 
-        private void send(List<RedisRequest> requests, Consumer<List<NodeReply>> callback) {
-            node.run(requests)
-                    .onSuccess(replies -> {
-                        callback.accept(replies);
-                        nextStep();
-                    })
-                    .onFailure(result::tryFail);
+        private Future<Optional<Outcome>> send(List<RedisRequest> requests, Consumer<List<NodeReply>> callback) {
+            return node.run(requests).map(replies -> {
+                callback.accept(replies);
+                return Optional.empty();
+            });
         }
 
-        private void measureSlots() {
+        private Future<Optional<Outcome>> measureSlots() {
             int max = System.nanoTime() - startNanos < SMALL_STEPS_NANOS ? SMALL_STEP_KEYS : CHUNK_KEYS;
-            List<CountedSlot> batch = new ArrayList<>();
+            List<SlotKeyCount> batch = new ArrayList<>();
             for (long sum = 0;
                     !smallSlots.isEmpty() && sum <= max;
                     sum += batch.getLast().keys()) {
                 batch.add(smallSlots.remove());
             }
-            send(batch.stream().map(slot -> script(slot)).toList(), replies -> {
+            return send(batch.stream().map(slot -> script(slot)).toList(), replies -> {
                 for (int i = 0; i < batch.size(); i++) {
-                    NodeReply sums = replies.get(i);
-                    if (sums.isError()) {
+                    if (!tryAdd(batch.get(i).slot(), replies.get(i))) {
                         slotsToList.add(batch.get(i));
-                    } else {
-                        add(
-                                batch.get(i).slot(),
-                                sums.element(0).number(),
-                                sums.element(1).number());
                     }
                 }
             });
         }
 
-        /**
-         * Samples a few names first to estimate their length, so that the full listing fits into the agent's memory.
-         */
-        private void sample(CountedSlot slot) {
-            node.run(SlotRequests.listKeys(slot.slot(), SAMPLE_KEYS).truncateReplyAfter(MAX_NAME_BYTES))
-                    .onSuccess(reply -> {
-                        int longest = reply.elements().stream()
+        /** Samples a few names first to estimate their length, so that the full listing fits into the agent's memory. */
+        private Future<Optional<Outcome>> list(int slot) {
+            return node.run(SlotRequests.listKeys(slot, SAMPLE_KEYS).truncateReplyAfter(MAX_NAME_BYTES))
+                    .compose(sample -> {
+                        int longest = sample.elements().stream()
                                 .mapToInt(name -> name.bytes().length)
                                 .reduce(1, Math::max);
-                        list(slot, Math.min(MAX_KEYS_PER_SLOT, 1 + MAX_NAME_BYTES / longest));
-                    })
-                    .onFailure(result::tryFail);
+                        int max = Math.min(MAX_KEYS_PER_SLOT, 1 + MAX_NAME_BYTES / longest);
+                        return send(
+                                List.of(SlotRequests.listKeys(slot, max).truncateReplyAfter(MAX_NAME_BYTES)),
+                                replies -> replies.get(0).elements().stream()
+                                        .map(NodeReply::bytes)
+                                        .gather(Gatherers.windowFixed(CHUNK_KEYS))
+                                        .forEach(names -> listed.add(new KeyChunk(slot, names))));
+                    });
         }
 
-        private void list(CountedSlot slot, int max) {
-            send(List.of(SlotRequests.listKeys(slot.slot(), max).truncateReplyAfter(MAX_NAME_BYTES)), replies -> {
-                List<byte[]> names =
-                        replies.get(0).elements().stream().map(NodeReply::bytes).toList();
-                for (int from = 0; from < names.size(); from += CHUNK_KEYS) {
-                    listed.add(
-                            new KeyChunk(slot.slot(), names.subList(from, Math.min(names.size(), from + CHUNK_KEYS))));
-                }
-            });
-        }
-
-        private void measureKeys() {
-            KeyChunk chunk = listed.remove();
-            if (scriptsAllowed) {
-                send(List.of(script(chunk)), replies -> {
-                    NodeReply sums = replies.get(0);
-                    if (sums.isError()) {
-                        scriptsAllowed = false;
-                        listed.addFirst(chunk);
-                    } else {
-                        add(
-                                chunk.slot(),
-                                sums.element(0).number(),
-                                sums.element(1).number());
-                    }
-                });
-            } else {
-                send(
+        private Future<Optional<Outcome>> measureKeys(KeyChunk chunk) {
+            if (!scriptsAllowed) {
+                return send(
                         chunk.keys().stream().map(RedisRequest::memoryUsage).toList(),
                         replies -> replies.forEach(reply -> add(chunk.slot(), reply.number(), reply.number())));
             }
+            return send(List.of(script(chunk)), replies -> {
+                if (!tryAdd(chunk.slot(), replies.get(0))) {
+                    scriptsAllowed = false;
+                    listed.addFirst(chunk);
+                }
+            });
+        }
+
+        /** Adds the result of a script, and returns whether it has run. */
+        private boolean tryAdd(int slot, NodeReply sums) {
+            if (!sums.isError()) {
+                add(slot, sums.element(0).number(), sums.element(1).number());
+            }
+            return !sums.isError();
         }
 
         private void add(int slot, long sum, long max) {
@@ -225,18 +200,15 @@ public final class ScanSlotsHandler {
         }
     }
 
-    private static RedisRequest script(CountedSlot counted) {
-        return RedisRequest.of("EVAL")
-                .arg(MEASURE_SLOT_SCRIPT)
-                .arg(0)
+    private static RedisRequest script(SlotKeyCount counted) {
+        return RedisRequest.of("EVAL", MEASURE_SLOT_SCRIPT, "0")
                 .arg(counted.slot())
                 .arg(MAX_KEYS_PER_SLOT);
     }
 
     private static RedisRequest script(KeyChunk chunk) {
-        RedisRequest request = RedisRequest.of("EVAL")
-                .arg(MEASURE_KEYS_SCRIPT)
-                .arg(chunk.keys().size());
+        RedisRequest request =
+                RedisRequest.of("EVAL", MEASURE_KEYS_SCRIPT).arg(chunk.keys().size());
         chunk.keys().forEach(request::arg);
         return request;
     }

@@ -10,9 +10,7 @@ import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.SlotLanes.SlotRequest;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.KeysLeft;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
@@ -29,7 +27,7 @@ import java.util.stream.Stream;
  * it waits for its replicas. A replica learns slot owners only from primaries, so on a replica the handler just waits
  * for that.
  */
-public final class SetSlotsHandler {
+public record SetSlotsHandler(Vertx vertx, NodeWatch node, SlotLanes lanes) {
     private static final long TIMEOUT_NANOS = 2_000_000_000L;
     /** Nodes perform handshakes ten times a second, and each poll costs a full {@code CLUSTER NODES}. */
     private static final long POLL_MILLIS = 25;
@@ -37,16 +35,6 @@ public final class SetSlotsHandler {
     private static final int BATCH_SIZE = 200;
 
     private static final String HOLDS_KEYS_ERROR = "still hold keys";
-
-    private final Vertx vertx;
-    private final NodeWatch node;
-    private final SlotLanes lanes;
-
-    public SetSlotsHandler(Vertx vertx, NodeWatch node, SlotLanes lanes) {
-        this.vertx = vertx;
-        this.node = node;
-        this.lanes = lanes;
-    }
 
     public Future<Outcome> handle(SlotCommand.SetSlots command, Validity validity) {
         Future<Outcome> done = Future.succeededFuture(Outcome.DONE);
@@ -58,10 +46,8 @@ public final class SetSlotsHandler {
     }
 
     private Future<Outcome> set(SlotStateChange stateChange, Validity validity) {
-        Optional<ReportedNodeState> nodeState = node.view();
-        boolean replica = nodeState.filter(v -> v.role() == NodeRole.REPLICA).isPresent();
-        boolean own = nodeState.filter(v -> v.id().equals(stateChange.node())).isPresent();
-        if (replica) {
+        boolean own = node.is(view -> view.id().equals(stateChange.node()));
+        if (node.isReplica()) {
             return stateChange.kind() == SlotStateChange.Kind.NODE
                     ? awaitGossip(stateChange, System.nanoTime())
                     : Future.succeededFuture(

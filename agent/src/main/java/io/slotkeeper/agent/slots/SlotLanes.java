@@ -9,7 +9,6 @@ import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.protocol.Capability;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -68,7 +67,7 @@ public final class SlotLanes {
      */
     Future<List<NodeReply>> send(List<SlotRequest> slotRequests) {
         if (slotRequests.size() <= PARALLEL_THRESHOLD) {
-            return mainConnection.run(requests(slotRequests.stream()));
+            return sendSequentially(slotRequests);
         }
         return mainConnection
                 .run(INFO_REQUESTS)
@@ -122,10 +121,9 @@ public final class SlotLanes {
     private static List<NodeReply> inOrder(List<SlotRequest> slotRequests, List<Future<List<NodeReply>>> lanes) {
         List<Iterator<NodeReply>> laneReplies =
                 lanes.stream().map(lane -> lane.result().iterator()).toList();
-        List<NodeReply> replies = new ArrayList<>();
-        slotRequests.forEach(
-                slotRequest -> replies.add(laneReplies.get(laneOf(slotRequest)).next()));
-        return replies;
+        return slotRequests.stream()
+                .map(request -> laneReplies.get(laneOf(request)).next())
+                .toList();
     }
 
     private void closeLater() {

@@ -3,6 +3,8 @@ package io.slotkeeper.agent.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.agent.gate.RestoreScanner.Fingerprint;
+import io.slotkeeper.agent.gate.RestoreScanner.RestoreCommand;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

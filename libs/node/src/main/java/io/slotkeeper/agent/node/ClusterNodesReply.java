@@ -110,8 +110,12 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
 
     /** Returns the node's IMPORTING slots, except those that have no owner in its view. */
     public SlotSet importedFromOwners() {
-        SlotSet owned = lines.stream().map(ClusterNodeLine::slots).reduce(SlotSet.empty(), SlotSet::union);
-        return myself().importingSlots().intersect(owned);
+        return myself().importingSlots().intersect(assignedSlots());
+    }
+
+    /** Returns the slots that have an owner. */
+    public SlotSet assignedSlots() {
+        return lines.stream().map(ClusterNodeLine::slots).reduce(SlotSet.empty(), SlotSet::union);
     }
 
     /** Returns the slots of each node. Nodes without slots are omitted. */

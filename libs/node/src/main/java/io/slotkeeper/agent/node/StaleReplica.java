@@ -28,4 +28,10 @@ public final class StaleReplica {
         all.add(RedisRequest.configSet(SERVE_STALE_DATA, "no"));
         return node.run(all).map(replies -> replies.subList(1, replies.size() - 1));
     }
+
+    /** Runs the requests, and again with the setting overridden if the node has refused them for that reason. */
+    public static Future<List<NodeReply>> runEvenIfStale(NodeCommands node, List<RedisRequest> requests) {
+        return node.run(requests)
+                .compose(replies -> hasRefused(replies) ? run(node, requests) : Future.succeededFuture(replies));
+    }
 }
