@@ -64,9 +64,4 @@ public final class Agent {
     public AgentIdentity identity() {
         return verticle.identity();
     }
-
-    /** Restores the node settings that the agent has changed. May be called from any thread. */
-    public Future<Void> restoreSettings() {
-        return verticle.restoreSettings();
-    }
 }

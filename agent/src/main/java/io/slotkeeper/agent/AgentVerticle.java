@@ -20,12 +20,10 @@ import io.slotkeeper.agent.health.LoadReporter;
 import io.slotkeeper.agent.health.ServingRole;
 import io.slotkeeper.agent.history.ReplicationHistoryWatch;
 import io.slotkeeper.agent.lostwrites.LostWritesSaver;
+import io.slotkeeper.agent.node.AckRequester;
 import io.slotkeeper.agent.node.Announce;
 import io.slotkeeper.agent.node.ClientConnection;
-import io.slotkeeper.agent.node.InitialSyncAck;
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.ReplicaAckRequester;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.bus.HostNames;
@@ -43,7 +41,6 @@ import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ShardHosts;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,8 +67,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private NodeWatch node;
     private ClientConnection client;
     private ReplicationHistoryWatch data;
-    private ReplicaAckRequester acks;
-    private InitialSyncAck firstAck;
+    private AckRequester acks;
     private AgentMetrics metrics;
     private HeartbeatSender heartbeats;
     private ConditionReporter conditions;
@@ -85,7 +81,6 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private ImportGate gate;
     private Optional<RoleHookRunner> roleHook = Optional.empty();
     private Optional<HealthServer> health = Optional.empty();
-    private CommandDispatcher dispatcher;
 
     /** The periodic tasks and the subscriptions, which end before the components stop. */
     private final List<MessageTransport.Registration> running = new ArrayList<>();
@@ -107,26 +102,24 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     public Future<?> start() {
         context.put(Agent.class, options.name());
         process.nextPace().applyTo(context);
-        NodeSettings settings = new NodeSettings();
+
         metrics = new AgentMetrics(registry, () -> notReadyReason().isEmpty());
         BuildInfo.current().bindTo(registry);
         options.endpoints().identity().ifPresent(own -> own.registerMetrics(registry));
         driver = new DriverSelector(
                 vertx,
                 options,
-                settings,
                 this,
-                watch -> new ClusterDriver(vertx, options, settings, watch),
-                watch -> new StandaloneDriver(vertx, options, settings, watch, addresses));
+                watch -> new ClusterDriver(vertx, options, watch),
+                watch -> new StandaloneDriver(vertx, options, watch, addresses));
         node = driver.node();
-        data = new ReplicationHistoryWatch(vertx, options, node, settings, report -> heartbeats.onData(report));
-        acks = new ReplicaAckRequester(new SideConnection(vertx, options), settings);
-        firstAck = new InitialSyncAck(new SideConnection(vertx, options));
+        data = new ReplicationHistoryWatch(vertx, options, node, report -> heartbeats.onData(report));
+        acks = new AckRequester(vertx, options, node.settings());
+
         guard = new LeaseGuard(
                 vertx,
                 options,
                 driver,
-                settings,
                 data.dataTracker(),
                 () -> process.minTimerMillis(options.name()),
                 () -> heartbeats.report());
@@ -154,23 +147,13 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 condition -> heartbeats.onCondition(lostWrites.records().addTo(condition)),
                 options,
                 driver,
-                settings,
                 this::identity,
                 declared,
                 new FailoverChecks(options, node, () -> roleHook.flatMap(RoleHookRunner::failure)));
         channel = new SlotChannel(vertx, new SideConnection(vertx, options));
         load = new LoadReporter(node, client, heartbeats::onLoad);
-        dispatcher = new CommandDispatcher(
-                vertx,
-                options,
-                driver,
-                settings,
-                guard,
-                conditions.bootGuard(),
-                declared,
-                inherited,
-                lostWrites,
-                dismissed);
+        CommandDispatcher dispatcher = new CommandDispatcher(
+                vertx, options, driver, guard, conditions.bootGuard(), declared, inherited, lostWrites, dismissed);
         executor = new CommandExecutor(
                 vertx,
                 options,
@@ -186,10 +169,10 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 .compose(served -> guard.start(transport, identity))
                 .compose(guarding -> options.group().isPresent() ? Future.<Void>succeededFuture() : gate.start())
                 .onFailure(_ -> guard.stop())
-                .onSuccess(listening -> startWork(settings));
+                .onSuccess(listening -> startWork());
     }
 
-    private void startWork(NodeSettings settings) {
+    private void startWork() {
         running.add(transport.handleRequests(identity.commandAddress(), executor::receive));
         running.add(transport.subscribe(
                 AddressNames.hosts(options.name()), bytes -> addresses.onHosts(ShardHosts.decode(bytes))));
@@ -205,7 +188,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                     () -> vertx.executeBlocking(Executors.callable(options.outside()::reload), false));
         }
         options.credentials()
-                .map(login -> new PasswordRenewal(vertx, node, settings, login))
+                .map(login -> new PasswordRenewal(vertx, node, login))
                 .ifPresent(renewal -> every(CHECK_INTERVAL_MILLIS, renewal::checkPassword));
         options.tls().map(tls -> new CertificateRenewal(vertx, node, tls)).ifPresent(renewal -> {
             long timer = vertx.setPeriodic(CertificateRenewal.CHECK_INTERVAL_MILLIS, tick -> renewal.checkFiles());
@@ -237,7 +220,6 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 .eventually(channel.node()::close)
                 .eventually(gate::stop)
                 .eventually(acks::stop)
-                .eventually(firstAck::stop)
                 .eventually(node::stop)
                 .eventually(() -> healthStopped)
                 .onComplete(_ -> process.remove(options.name()));
@@ -259,7 +241,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         executor.onStateRead();
         lostWrites.onStateRead(lastState);
         acks.onStateRead(lastState);
-        firstAck.onStateRead(lastState);
+
         inherited.onStateRead(lastState);
         driver.onState(lastState);
     }
@@ -319,12 +301,6 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
 
     AgentIdentity identity() {
         return identity;
-    }
-
-    Future<Void> restoreSettings() {
-        Promise<Void> promise = Promise.promise();
-        context.runOnContext(now -> dispatcher.restoreSettings().onComplete(promise));
-        return promise.future();
     }
 
     private Future<Void> startHealthServer() {

@@ -2,8 +2,8 @@ package io.slotkeeper.agent;
 
 import io.slotkeeper.agent.driver.DriverSelector;
 import io.slotkeeper.agent.guard.LeaseGuard;
+import io.slotkeeper.agent.node.AckRequester;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.ReplicaAckRequester;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.process.StartFailureWatch;
 import io.slotkeeper.bus.Heartbeats;
@@ -56,7 +56,7 @@ final class HeartbeatSender {
     private Optional<NodeState> lastSentState = Optional.empty();
     private final HeartbeatPacer schedule;
     private final LeaseGuard guard;
-    private final ReplicaAckRequester acks;
+    private final AckRequester acks;
     private final StartFailureWatch startFailure;
     private Optional<PeriodicTimer> ticker = Optional.empty();
     private final SoleProcess soleProcess = new SoleProcess();
@@ -90,7 +90,7 @@ final class HeartbeatSender {
             AgentOptions options,
             AgentProcess process,
             LeaseGuard guard,
-            ReplicaAckRequester acks,
+            AckRequester acks,
             Runnable onSent) {
         this.vertx = vertx;
         this.sender = new Heartbeats(transport);
@@ -254,11 +254,8 @@ final class HeartbeatSender {
     private Optional<NodeCondition> currentCondition(AgentReport report, ContactLoss loss) {
         Supplier<NodeCondition> base = () -> condition.orElseGet(
                 () -> new NodeCondition(options.name(), report.identity().instance(), Collections.emptySortedMap()));
-        Optional<NodeCondition> current = node.replicationFacts()
-                .map(facts -> base.get()
-                        .withReplication(options.priority().orElse(facts.priority()), facts.acknowledgingReplicas())
-                        .withStream(facts.responsiveReplicas(), facts.applyErrors())
-                        .withSyncRequested(facts.syncRequested()))
+        Optional<NodeCondition> current = node.view()
+                .map(known -> node.addReplication(base.get(), options.priority()))
                 .map(facts -> driver.selected().needsPrimaryAddress() ? facts.withPrimaryAddressNeeded() : facts)
                 .map(facts -> facts.withShardSettings(shardSettings, shortfall))
                 .map(soleProcess::addTo)

@@ -2,7 +2,6 @@ package io.slotkeeper.agent;
 
 import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ReplicationLogin;
@@ -25,15 +24,13 @@ final class PasswordRenewal {
 
     private final Vertx vertx;
     private final NodeWatch node;
-    private final NodeSettings settings;
     private final Credentials credentials;
     private boolean checking;
     private String lastFailure = "";
 
-    PasswordRenewal(Vertx vertx, NodeWatch node, NodeSettings settings, Credentials credentials) {
+    PasswordRenewal(Vertx vertx, NodeWatch node, Credentials credentials) {
         this.vertx = vertx;
         this.node = node;
-        this.settings = settings;
         this.credentials = credentials;
     }
 
@@ -78,7 +75,7 @@ final class PasswordRenewal {
      * has its own.
      */
     private boolean usesAgentLogin() {
-        return node.is(nodeState -> settings.isConfigured(nodeState.runId()));
+        return node.is(nodeState -> node.settings().isConfigured(nodeState.runId()));
     }
 
     private void updateMasterauth(String previous) {

@@ -8,13 +8,9 @@ import io.slotkeeper.agent.node.Announce;
 import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.Secret;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -83,15 +79,12 @@ class AgentOptionsTest {
     }
 
     @Test
-    void secretsAreNotShown(@TempDir Path directory) throws IOException {
-        Path file = Files.writeString(directory.resolve("password"), "pa ss\n");
-        Secret secret = Secret.ofFile(file);
+    void secretsAreNotShown() {
+        Secret secret = Secret.of("pa ss");
         assertThat(secret.reveal()).isEqualTo("pa ss");
         AgentOptions options = new AgentOptionsBuilder("a1", RedisAddress.parse("h:1"))
                 .withCredentials(new Credentials(Optional.of("ops"), secret))
                 .build();
         assertThat(options.toString()).contains("***").doesNotContain("pa ss");
-        Files.writeString(file, "\n");
-        assertThatThrownBy(() -> Secret.ofFile(file)).hasMessageContaining("is empty");
     }
 }

@@ -132,7 +132,7 @@ class DeclaredReconcilerIT {
     }
 
     private Outcome check(String user, String rules) {
-        return call(() -> reconciler.queries().check(new AgentCommand.CheckUser(user, rules)));
+        return call(() -> reconciler.checkUser(new AgentCommand.CheckUser(user, rules)));
     }
 
     private static Declared library(String version) {

@@ -11,6 +11,8 @@ import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.Secret;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -77,7 +79,9 @@ class NodeProblemIT {
                         harness.options(i).withCredentials(new Credentials(Optional.empty(), Secret.of(PASSWORD))));
             }
             harness.formPair();
-            AgentHarness.get(harness.agents.get(0).restoreSettings());
+            assertThat(harness.execute(0, new AgentCommand.Release(NodeConfig.DEFAULTS, Optional.empty()))
+                            .result())
+                    .isEqualTo(Result.DONE);
             assertThat(harness.execute(1, new AgentCommand.Configure(Map.of("maxmemory", PASSWORD)))
                             .text())
                     .contains("maxmemory")

@@ -11,6 +11,7 @@ import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -30,8 +31,7 @@ class PasswordRenewalIT {
         Path file = Files.writeString(dir.resolve("password"), OLD + "\n");
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, options -> options.withPassword(OLD));
                 RedisProbe probe = new RedisProbe(harness.redis.server(0).address(), Optional.of(OLD))) {
-            harness.startAgent(
-                    harness.options(0).withCredentials(new Credentials(Optional.empty(), Secret.ofFile(file))));
+            harness.startAgent(harness.options(0).withCredentials(new Credentials(Optional.empty(), secretIn(file))));
             harness.await(0, report -> report.process() == ProcessState.UP && report.problem() == NodeProblem.NONE);
 
             harness.expectDone(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
@@ -53,8 +53,7 @@ class PasswordRenewalIT {
     void aLockedOutAgentUsesTheCorrectedPassword(@TempDir Path dir) throws IOException {
         Path file = Files.writeString(dir.resolve("password"), OLD);
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, options -> options.withPassword(NEW))) {
-            harness.startAgent(
-                    harness.options(0).withCredentials(new Credentials(Optional.empty(), Secret.ofFile(file))));
+            harness.startAgent(harness.options(0).withCredentials(new Credentials(Optional.empty(), secretIn(file))));
             harness.await(0, report -> report.problem() != NodeProblem.NONE);
             Files.writeString(file, NEW);
             harness.await(0, report -> report.process() == ProcessState.UP && report.problem() == NodeProblem.NONE);
@@ -64,7 +63,7 @@ class PasswordRenewalIT {
     @Test
     void aNodeKeepsItsOwnReplicationUser(@TempDir Path dir) throws IOException {
         Path file = Files.writeString(dir.resolve("password"), OLD);
-        Secret password = Secret.ofFile(file);
+        Secret password = secretIn(file);
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, options -> options.withPassword(OLD));
                 RedisProbe probe = new RedisProbe(harness.redis.server(0).address(), Optional.of(OLD))) {
             probe.command("CONFIG", "SET", "masteruser", "replicator");
@@ -101,5 +100,15 @@ class PasswordRenewalIT {
                 report -> report.sequence() > sequenceAtKill + 5
                         && report.process() == ProcessState.UP
                         && report.problem() == NodeProblem.NONE);
+    }
+
+    private static Secret secretIn(Path file) {
+        return Secret.from(() -> {
+            try {
+                return Files.readString(file).strip();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 }

@@ -1,9 +1,7 @@
 package io.slotkeeper.agent.boot;
 
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.ReplicationFacts;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.BootGuard;
@@ -38,7 +36,6 @@ public final class BootGuardKeeper {
 
     private final Vertx vertx;
     private final NodeWatch node;
-    private final NodeSettings settings;
     private final BootMarker marker;
 
     private Future<?> lastAccess = Future.succeededFuture();
@@ -69,10 +66,9 @@ public final class BootGuardKeeper {
         T run(ServerConfigFile file) throws IOException;
     }
 
-    public BootGuardKeeper(Vertx vertx, NodeWatch node, NodeCommands side, NodeSettings settings) {
+    public BootGuardKeeper(Vertx vertx, NodeWatch node, NodeCommands side) {
         this.vertx = vertx;
         this.node = node;
-        this.settings = settings;
         this.marker = new BootMarker(side);
     }
 
@@ -128,7 +124,7 @@ public final class BootGuardKeeper {
      * @param originals the settings from before Slotkeeper
      */
     public Future<Void> release(Map<String, String> originals) {
-        Optional<String> primary = node.replicationFacts().flatMap(ReplicationFacts::primaryAddress);
+        Optional<String> primary = node.primaryAddress();
         boolean standalone = isStandalone();
         if (node.server().isEmpty()
                 || (standalone && primary.isEmpty() && node.state().mayBeDown())) {
@@ -167,7 +163,7 @@ public final class BootGuardKeeper {
                 .onSuccess(found -> {
                     file = Optional.of(found);
                     loggedProblem = "";
-                    settings.recordConfiguredReplicas(found.requiredReplicas);
+                    node.settings().recordConfiguredReplicas(found.requiredReplicas);
                 })
                 .onFailure(e -> {
                     file = before.map(known ->

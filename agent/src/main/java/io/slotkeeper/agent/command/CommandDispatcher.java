@@ -6,17 +6,17 @@ import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.declare.InheritedSettings;
 import io.slotkeeper.agent.driver.DriverSelector;
 import io.slotkeeper.agent.driver.PeerConnections;
+import io.slotkeeper.agent.driver.ReplicationPoller;
+import io.slotkeeper.agent.driver.WritePause;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.lostwrites.LostWritesSaver;
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CommandType;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -69,7 +69,6 @@ public final class CommandDispatcher {
             Vertx vertx,
             AgentOptions options,
             DriverSelector driver,
-            NodeSettings settings,
             LeaseGuard guard,
             BootGuardKeeper bootGuard,
             DeclaredReconciler declared,
@@ -84,8 +83,8 @@ public final class CommandDispatcher {
         NodeWatch node = driver.node();
         NodeGuard nodeGuard = guard.decisions();
         pause = new WritePause(node, new ReplicationPoller(vertx, node), nodeGuard.pauses());
-        fence = new WriteFence(driver, settings, nodeGuard);
-        settingsCommands = new SettingsCommands(driver, settings, options.credentials(), nodeGuard, bootGuard);
+        fence = new WriteFence(driver, nodeGuard);
+        settingsCommands = new SettingsCommands(driver, options.credentials(), nodeGuard, bootGuard);
         promote = new PromoteHandler(vertx, node, () -> driver.selected().promotion(), nodeGuard);
         process = new ProcessCommands(vertx, options, node, guard);
         bar = new ReplicaBarHandler(vertx, node, new SideConnection(vertx, options));
@@ -122,8 +121,8 @@ public final class CommandDispatcher {
             case DELAY_SYNCS -> settingsCommands.delaySyncs(((AgentCommand.DelaySyncs) command).delayed());
             case RELEASE -> release((AgentCommand.Release) command, validity);
             case DECLARE -> declared.handle((AgentCommand.Declare) command);
-            case DISCLOSE -> declared.queries().disclose();
-            case CHECK_USER -> declared.queries().check((AgentCommand.CheckUser) command);
+            case DISCLOSE -> declared.disclose();
+            case CHECK_USER -> declared.checkUser((AgentCommand.CheckUser) command);
             case INHERIT -> inherited.handle((AgentCommand.Inherit) command);
             case SETTLE_LOST_WRITES ->
                 Future.succeededFuture(lostWrites
@@ -138,15 +137,6 @@ public final class CommandDispatcher {
     /** Returns whether the command must wait until all earlier multi-step commands have completed. */
     static boolean isSerialized(AgentCommand command) {
         return SERIALIZED.contains(command.type());
-    }
-
-    /** Restores the node's original settings. Fails with the node's error if it rejects a setting. */
-    public Future<Void> restoreSettings() {
-        return settingsCommands
-                .restore()
-                .compose(outcome -> outcome.result() == Result.DONE
-                        ? Future.succeededFuture()
-                        : Future.failedFuture(outcome.text()));
     }
 
     private Future<Outcome> awaitLostWrites(Outcome fenced) {

@@ -2,6 +2,7 @@ package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.driver.PendingTakeovers;
 import io.slotkeeper.agent.driver.Promotion;
+import io.slotkeeper.agent.driver.ReplicationPoller;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;

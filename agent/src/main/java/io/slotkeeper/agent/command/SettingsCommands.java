@@ -34,14 +34,11 @@ final class SettingsCommands {
     private final BootGuardKeeper bootGuard;
 
     SettingsCommands(
-            DriverSelector driver,
-            NodeSettings settings,
-            Optional<Credentials> credentials,
-            NodeGuard nodeGuard,
-            BootGuardKeeper bootGuard) {
+            DriverSelector driver, Optional<Credentials> credentials, NodeGuard nodeGuard, BootGuardKeeper bootGuard) {
+
         this.driver = driver;
         this.node = driver.node();
-        this.settings = settings;
+        this.settings = node.settings();
         this.credentials = credentials;
         this.nodeGuard = nodeGuard;
         this.bootGuard = bootGuard;
@@ -75,7 +72,7 @@ final class SettingsCommands {
     }
 
     /** Restores the original value of every changed setting. */
-    Future<Outcome> restore() {
+    private Future<Outcome> restore() {
         return set(settings.originalValues()).onSuccess(outcome -> {
             if (outcome.text().isEmpty()) {
                 settings.clear();

@@ -26,10 +26,10 @@ final class WriteFence {
     private final NodeSettings settings;
     private final NodeGuard nodeGuard;
 
-    WriteFence(DriverSelector driver, NodeSettings settings, NodeGuard nodeGuard) {
+    WriteFence(DriverSelector driver, NodeGuard nodeGuard) {
         this.driver = driver;
         this.node = driver.node();
-        this.settings = settings;
+        this.settings = node.settings();
         this.nodeGuard = nodeGuard;
     }
 
@@ -41,9 +41,7 @@ final class WriteFence {
         requests.addAll(driver.fence());
         return node.runAndRefresh(requests)
                 .compose(replies -> {
-                    NodeReply before = replies.get(0);
-                    settings.recordMinReplicas(
-                            before.size() == 2 ? before.element(1).text() : "");
+                    settings.recordMinReplicas(replies.get(0).setting());
                     // If the setting has changed since it was last read, set the fence again so that it encodes the new
                     // value.
                     return settings.fencedValue().equals(fenceValue)

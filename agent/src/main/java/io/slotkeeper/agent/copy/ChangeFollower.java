@@ -95,7 +95,7 @@ final class ChangeFollower {
      * {@code PSYNC}.
      */
     private Future<InfoReply> awaitBacklog(int polls) {
-        return node.info("replication").compose(info -> {
+        return node.readReplication().compose(info -> {
             if (info.number("repl_backlog_active", 0) == 1) {
                 return Future.succeededFuture(info);
             }

@@ -54,8 +54,8 @@ final class FunctionLibraries {
     }
 
     private static Future<Void> requireNoLibraries(NodeCommands node, NodeReply refusal) {
-        return node.info("memory")
-                .compose(info -> info.number("number_of_libraries", 0) == 0
+        return node.run(RedisRequest.INFO_MEMORY)
+                .compose(memory -> memory.info().number("number_of_libraries", 0) == 0
                         ? Future.succeededFuture()
                         : Future.failedFuture(MigrationErrors.ofSource("list its functions", refusal.error())));
     }

@@ -2,12 +2,15 @@ package io.slotkeeper.agent.declare;
 
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.Credentials;
+import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.NodeLocalConfig;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.settings.AclRules;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -40,10 +44,11 @@ public final class DeclaredReconciler {
             "the node started without loading its AOF, and enabling the AOF now would overwrite that file."
                     + " Add `appendonly yes` to its redis.conf; then restart the node to load the file's data, or keep"
                     + " the data in memory with CONFIG SET appendonly yes";
+    private static final String INVALID_RULE = "slotkeeper-dry-run";
 
     private final NodeCommands node;
     private final NodeCommands bounded;
-    private final Optional<Credentials> credentials;
+    private final String agentUser;
     private Declared declared = Declared.NONE;
     /**
      * For each applied name: the declared value and the value that the node reported afterwards, which is empty for a
@@ -70,7 +75,7 @@ public final class DeclaredReconciler {
     public DeclaredReconciler(NodeCommands node, NodeCommands bounded, Optional<Credentials> credentials) {
         this.node = node.serving();
         this.bounded = bounded.serving();
-        this.credentials = credentials;
+        this.agentUser = credentials.flatMap(Credentials::user).orElse("default");
     }
 
     /** Called after every probe. Applies everything immediately if the node has a new process. */
@@ -225,11 +230,6 @@ public final class DeclaredReconciler {
         return declared.value(Declared.SETTING + name).isPresent();
     }
 
-    /** Returns the read-only queries for the same node. */
-    public DeclarationQueries queries() {
-        return new DeclarationQueries(node, agentUser());
-    }
-
     /** Reads the node's current values for the managed names. */
     private Future<DeclaredSnapshot> readSnapshot(Declared wanted) {
         NodeCommands connection = DeclaredSnapshot.hasFunctions(wanted) ? bounded : node;
@@ -252,8 +252,8 @@ public final class DeclaredReconciler {
                     || new AppliedValue(value, now).equals(applied.get(name))) {
                 return;
             }
-            if (name.equals(Declared.USER + agentUser())) {
-                errors.put(name, DeclarationQueries.agentUserError(agentUser()));
+            if (name.equals(Declared.USER + agentUser)) {
+                errors.put(name, agentUserError());
                 return;
             }
             if (protectsAof && name.equals(Declared.APPEND_ONLY)) {
@@ -291,11 +291,7 @@ public final class DeclaredReconciler {
                 && !applied.containsKey(Declared.APPEND_ONLY);
     }
 
-    private String agentUser() {
-        return credentials.flatMap(Credentials::user).orElse("default");
-    }
-
-    static RedisRequest request(String name, String value) {
+    private static RedisRequest request(String name, String value) {
         if (name.startsWith(Declared.SETTING)) {
             return RedisRequest.configSet(name.substring(Declared.SETTING.length()), value);
         }
@@ -311,5 +307,54 @@ public final class DeclaredReconciler {
         List<String> words = new ArrayList<>(List.of("SETUSER", user, "reset"));
         words.addAll(List.of(value.split(" ", -1)));
         return RedisRequest.of("ACL", words);
+    }
+
+    /** Handles {@link AgentCommand.ReadLocalConfig} without changing the node. Omits the {@code default} user and the user that the agent logs in with. */
+    public Future<Outcome> disclose() {
+        SortedMap<String, String> defaults = new TreeMap<>();
+        NodeLocalConfig.COMMON_SETTING_DEFAULTS.forEach(
+                (name, defaultValue) -> defaults.put(Declared.SETTING + name, defaultValue));
+        Declared wanted = new Declared(1, defaults);
+        List<RedisRequest> queries = new ArrayList<>(DeclaredSnapshot.queries(wanted));
+        queries.add(RedisRequest.INFO_MEMORY);
+        return node.run(queries).map(replies -> {
+            DeclaredSnapshot snapshot = DeclaredSnapshot.of(wanted, replies);
+            SortedMap<String, String> own = new TreeMap<>(snapshot.values());
+            own.entrySet().removeIf(each -> each.getValue().equals(defaults.get(each.getKey())));
+            own.keySet().removeAll(List.of(Declared.USER + agentUser, Declared.USER + "default"));
+            return Outcome.doneWith(new NodeLocalConfig(own).toText()).withStats(stats(snapshot, replies.getLast()));
+        });
+    }
+
+    private static Map<String, Long> stats(DeclaredSnapshot snapshot, NodeReply memory) {
+        Map<String, Long> stats = new HashMap<>();
+        stats.put(AgentCommand.ReadLocalConfig.USERS_LISTED, snapshot.isReadable(Declared.USER) ? 1L : 0L);
+        if (!memory.isError()) {
+            InfoReply info = memory.info();
+            stats.put(
+                    AgentCommand.ReadLocalConfig.USED_MEMORY,
+                    info.number("used_memory", 0) - info.number("mem_not_counted_for_evict", 0));
+        }
+        return stats;
+    }
+
+    /**
+     * Handles {@link AgentCommand.CheckUser}. Servers have no dry run for {@code ACL SETUSER}, but the command is atomic and
+     * its error names the first invalid rule. An invalid rule is therefore appended: if the error names that rule, all
+     * others are valid.
+     */
+    public Future<Outcome> checkUser(AgentCommand.CheckUser command) {
+        if (command.user().equals(agentUser)) {
+            return Future.succeededFuture(
+                    Outcome.failed(agentUserError()).withStats(Map.of(AgentCommand.CheckUser.AGENT_USER, 1L)));
+        }
+        RedisRequest request = request(Declared.USER + command.user(), command.rules() + " " + INVALID_RULE);
+        return node.run(request).map(NodeReply::error).map(error -> {
+            return error.contains("'" + INVALID_RULE + "'") ? Outcome.DONE : Outcome.failed(AclRules.redact(error));
+        });
+    }
+
+    private String agentUserError() {
+        return "the agents log in with the user '" + agentUser + "': declare separate users for applications";
     }
 }

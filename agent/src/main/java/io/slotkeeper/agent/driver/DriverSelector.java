@@ -3,7 +3,6 @@ package io.slotkeeper.agent.driver;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServerMode;
@@ -28,7 +27,6 @@ import java.util.function.Function;
  */
 public final class DriverSelector implements ServerMode {
     private final AgentOptions options;
-    private final NodeSettings settings;
     private final NodeWatch node;
     private final NodeDriver cluster;
     private final NodeDriver standalone;
@@ -39,13 +37,11 @@ public final class DriverSelector implements ServerMode {
     public DriverSelector(
             Vertx vertx,
             AgentOptions options,
-            NodeSettings settings,
             NodeWatch.Listener listener,
             Function<NodeWatch, NodeDriver> cluster,
             Function<NodeWatch, NodeDriver> standalone) {
         this.options = options;
-        this.settings = settings;
-        this.node = new NodeWatch(vertx, options, settings, this, listener);
+        this.node = new NodeWatch(vertx, options, this, listener);
         this.cluster = cluster.apply(node);
         this.standalone = standalone.apply(node);
         this.isStandalone = options.group().isPresent();
@@ -62,7 +58,9 @@ public final class DriverSelector implements ServerMode {
     @Override
     public boolean trySwitch(NodeProblem problem) {
         boolean switches = isStandalone
-                ? problem == NodeProblem.CLUSTER_ENABLED && options.group().isEmpty() && !settings.isManaged()
+                ? problem == NodeProblem.CLUSTER_ENABLED
+                        && options.group().isEmpty()
+                        && !node.settings().isManaged()
                 : problem == NodeProblem.CLUSTER_DISABLED && !seenInClusterMode;
         if (switches) {
             selected().stop();
@@ -87,7 +85,7 @@ public final class DriverSelector implements ServerMode {
     }
 
     /** Creates the handler of the commands that depend on the mode; see {@link NodeDriver#newHandler}. */
-    public CommandHandler newHandler(ClientPause pause, NodeCommands unfenced) {
+    public CommandHandler newHandler(WritePause pause, NodeCommands unfenced) {
         CommandHandler ofCluster = cluster.newHandler(pause, unfenced);
         CommandHandler ofStandalone = standalone.newHandler(pause, unfenced);
         return (command, validity) -> (isStandalone ? ofStandalone : ofCluster).handle(command, validity);

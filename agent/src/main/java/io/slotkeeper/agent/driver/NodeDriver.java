@@ -72,7 +72,7 @@ public interface NodeDriver {
      * @param pause pauses client writes
      * @param unfenced executes writes even if the node is fenced
      */
-    CommandHandler newHandler(ClientPause pause, NodeCommands unfenced);
+    CommandHandler newHandler(WritePause pause, NodeCommands unfenced);
 
     /** Called after every probe, once the agent's shared components have processed the state. */
     void onState(NodeState state);

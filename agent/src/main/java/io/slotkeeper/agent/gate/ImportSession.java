@@ -257,7 +257,7 @@ final class ImportSession {
     private void onWaitUnconfirmed() {
         List<PendingReply> waiting =
                 pendingReplies.stream().filter(answer -> answer.awaitsReplica).toList();
-        commands.info("replication")
+        commands.readReplication()
                 .map(info -> info.isPrimary() && !info.hasReplicas())
                 .onSuccess(recentImports::setNoReplicas)
                 .otherwise(false)

@@ -34,11 +34,11 @@ final class GuardedServer implements GuardedNode {
     /** Whether the agent's user may not deduct expired timers. No holder can arm one then, so someone else has raised the count. */
     private boolean countDenied;
 
-    GuardedServer(DriverSelector driver, NodeSettings settings, PeerLeaseTransport peers, Runnable sendHeartbeat) {
+    GuardedServer(DriverSelector driver, PeerLeaseTransport peers, Runnable sendHeartbeat) {
         this.sendHeartbeat = sendHeartbeat;
         this.driver = driver;
         this.node = driver.node();
-        this.settings = settings;
+        this.settings = node.settings();
         this.peers = peers;
     }
 

@@ -2,11 +2,11 @@ package io.slotkeeper.agent.guard;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.driver.DriverSelector;
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.PrimaryTimers;
 import io.slotkeeper.agent.node.StallGuard;
 import io.slotkeeper.bus.connection.MessageTransport;
+import io.slotkeeper.core.agent.AgentClock;
 import io.slotkeeper.core.agent.DataTracker;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.codec.MalformedEncodingException;
@@ -45,14 +45,13 @@ public final class LeaseGuard {
             Vertx vertx,
             AgentOptions options,
             DriverSelector driver,
-            NodeSettings settings,
             DataTracker data,
             LongSupplier minTimerMillis,
             Runnable sendHeartbeat) {
         this.node = driver.node();
         this.peers = new PeerLeaseTransport(vertx, options.endpoints());
         this.guard = new NodeGuard(
-                new GuardedServer(driver, settings, peers, sendHeartbeat),
+                new GuardedServer(driver, peers, sendHeartbeat),
                 new PrimaryTimers(vertx, options, minTimerMillis),
                 new EventLoopClock(vertx),
                 data,
@@ -118,5 +117,32 @@ public final class LeaseGuard {
         PeerLeaseReply reply = guard.answer(request);
         LOG.debug("Peer lease request for {}: granted={} {}", request.primary(), reply.granted(), reply.text());
         return reply;
+    }
+
+    /** The system's monotonic clock, and the timers of the agent's event loop. */
+    private static final class EventLoopClock implements AgentClock {
+        private final Vertx vertx;
+        private long wakeUpTimer = -1;
+
+        EventLoopClock(Vertx vertx) {
+            this.vertx = vertx;
+        }
+
+        @Override
+        public long nanos() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public void after(long millis, Runnable action) {
+            vertx.setTimer(millis, fired -> action.run());
+        }
+
+        @Override
+        public void wakeAt(long nanos, Runnable action) {
+            vertx.cancelTimer(wakeUpTimer);
+            long millis = Math.max(1, (nanos - nanos() + 999_999) / 1_000_000);
+            wakeUpTimer = vertx.setTimer(millis, fired -> action.run());
+        }
     }
 }

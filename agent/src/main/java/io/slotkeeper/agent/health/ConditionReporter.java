@@ -6,7 +6,6 @@ import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.driver.DriverSelector;
 import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ReplicationLogin;
@@ -71,7 +70,6 @@ public final class ConditionReporter {
     private boolean checking;
     private Future<?> scriptReply = Future.succeededFuture();
     private int unansweredChecks;
-    private final NodeSettings settings;
     private final Optional<Credentials> credentials;
     private OwnSettings ownSettings = OwnSettings.NONE;
 
@@ -80,7 +78,6 @@ public final class ConditionReporter {
             Consumer<NodeCondition> listener,
             AgentOptions options,
             DriverSelector driver,
-            NodeSettings settings,
             Supplier<AgentIdentity> identity,
             DeclaredReconciler declared,
             FailoverChecks checks) {
@@ -95,9 +92,8 @@ public final class ConditionReporter {
         this.admission = new AdmissionProbe(vertx, options);
 
         this.imports = new ImportProbe(node);
-        this.settings = settings;
         this.credentials = options.credentials();
-        this.boot = new BootGuardKeeper(vertx, node, side, settings);
+        this.boot = new BootGuardKeeper(vertx, node, side);
         this.identity = identity;
     }
 
@@ -222,11 +218,11 @@ public final class ConditionReporter {
         List<RedisRequest> queries =
                 wanted.keySet().stream().map(RedisRequest::configGet).toList();
         Future<List<NodeReply>> current =
-                settings.isConfigured(state.runId()) ? Future.succeededFuture(List.of()) : node.run(queries);
+                node.settings().isConfigured(state.runId()) ? Future.succeededFuture(List.of()) : node.run(queries);
         return current.map(replies -> {
             SortedMap<String, String> own = new TreeMap<>();
             replies.forEach(reply -> own.putAll(reply.fields()));
-            own.putAll(settings.originalValues());
+            own.putAll(node.settings().originalValues());
             if (!"".equals(own.get(ReplicationLogin.PASSWORD))) {
                 // The node keeps its login, and a password must not be reported.
                 own.remove(ReplicationLogin.USER);

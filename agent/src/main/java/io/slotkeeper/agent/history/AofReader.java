@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.history;
 
+import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.core.safety.AofEnd;
 import io.slotkeeper.resp.CommandStream;
 import java.io.BufferedInputStream;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -30,10 +32,10 @@ public final class AofReader {
     private static final Pattern BASE_FILE = Pattern.compile("^file (\\S+) seq \\d+ type b\\b", Pattern.MULTILINE);
 
     /** Each node frames the same writes in its own way. */
-    private static final Set<String> FRAMING = Set.of("SELECT", "MULTI", "EXEC");
+    public static final Set<String> FRAMING = Set.of("SELECT", "MULTI", "EXEC");
 
     /** The commands by which a server records that a key or a hash field has expired. */
-    private static final Set<String> DELETIONS = Set.of("DEL", "UNLINK", "HDEL");
+    public static final Set<String> DELETIONS = Set.of("DEL", "UNLINK", "HDEL");
 
     private AofReader() {}
 
@@ -70,6 +72,15 @@ public final class AofReader {
             bytes += Files.size(file);
         }
         return bytes;
+    }
+
+    /** Returns the path of the manifest as the server sees it, given the reply to {@code CONFIG GET *append*}. */
+    public static String manifestOf(ServerProcess process, Map<String, String> settings) {
+        return Path.of(
+                        process.directory(),
+                        settings.getOrDefault("appenddirname", ""),
+                        settings.get("appendfilename") + ".manifest")
+                .toString();
     }
 
     /** Returns the parts of an AOF that consist of commands, oldest first. */

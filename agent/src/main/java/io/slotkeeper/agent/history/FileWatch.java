@@ -11,7 +11,6 @@ import io.slotkeeper.core.safety.AofEnd;
 import io.slotkeeper.core.safety.HistoryMarker;
 import io.slotkeeper.core.safety.ReplicationHistory;
 import io.vertx.core.Future;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,15 +92,12 @@ final class FileWatch {
         if (persistence.number("aof_buffer_length", 1) > 0) {
             return Future.succeededFuture(Optional.empty());
         }
-        Path manifest = Path.of(
-                process.directory(),
-                settings.getOrDefault("appenddirname", ""),
-                settings.get("appendfilename") + ".manifest");
+        String manifest = AofReader.manifestOf(process, settings);
         long bytes = persistence.number("aof_current_size", Long.MAX_VALUE);
         return aofEnd.of(
                 new AofState(process.runId(), bytes, history),
                 process,
-                files -> AofReader.endAfter(files.resolve(manifest.toString()), HistoryMarker.code(history), bytes));
+                files -> AofReader.endAfter(files.resolve(manifest), HistoryMarker.code(history), bytes));
     }
 
     /** The result of an inspection, which is repeated only when its key changes. */

@@ -4,7 +4,6 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
@@ -71,15 +70,12 @@ public final class ReplicationHistoryWatch {
      *     changes
      */
     public ReplicationHistoryWatch(
-            Vertx vertx,
-            AgentOptions options,
-            NodeWatch watched,
-            NodeSettings settings,
-            Consumer<DataReport> listener) {
+            Vertx vertx, AgentOptions options, NodeWatch watched, Consumer<DataReport> listener) {
+
         this.files = new FileWatch(watched);
         this.agent = options.name();
         this.node = new SideConnection(vertx, options);
-        this.linkDiagnosis = new ReplicationLinkDiagnosis(vertx, options, settings);
+        this.linkDiagnosis = new ReplicationLinkDiagnosis(vertx, options, watched.settings());
         this.listener = listener;
     }
 

@@ -21,15 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /** Copies the end of the AOF of a former primary whose backlog cannot be read. All methods block. */
 final class AofTail {
     /** How far to go back if the successor's last marker is not known yet. Markers are half a second apart. */
     private static final int MARKERS_BACK = 8;
-
-    private static final Set<String> DELETIONS = Set.of("DEL", "UNLINK", "HDEL");
-    private static final Set<String> FRAMES = Set.of("SELECT", "MULTI", "EXEC");
 
     private AofTail() {}
 
@@ -54,11 +50,7 @@ final class AofTail {
             return Tail.unreadable("the server has " + (restarted ? "restarted" : "become a replica")
                     + " without an AOF of Redis 7 or later");
         }
-        List<Path> parts = AofReader.incrementalFiles(files.resolve(Path.of(
-                        process.directory(),
-                        settings.get("appenddirname"),
-                        settings.get("appendfilename") + ".manifest")
-                .toString()));
+        List<Path> parts = AofReader.incrementalFiles(files.resolve(AofReader.manifestOf(process, settings)));
         if (parts.isEmpty()) {
             return Tail.unreadable("the AOF has been rewritten");
         }
@@ -106,11 +98,12 @@ final class AofTail {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             CommandStream commands = new CommandStream(in, 16, 1);
             for (var next = commands.next(); next.isPresent(); next = commands.next()) {
-                int deletes = DELETIONS.contains(next.get().name()) ? 1 : 0;
+                int deletes = AofReader.DELETIONS.contains(next.get().name()) ? 1 : 0;
                 if (seen.deletions() + deletes > maxDeletions) {
                     break;
                 }
-                boolean continues = deletes > 0 || FRAMES.contains(next.get().name());
+                boolean continues =
+                        deletes > 0 || AofReader.FRAMING.contains(next.get().name());
                 seen = new Scan(
                         commands.position(),
                         seen.deletions() + deletes,

@@ -4,6 +4,7 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeSockets;
+import io.slotkeeper.agent.node.Pipeline;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.resp.RespReader;
@@ -139,9 +140,7 @@ final class BlockingNode implements Closeable {
         }
 
         void send(String... command) throws IOException {
-            RespWriter writer = new RespWriter();
-            writer.command(command);
-            await(() -> socket.write(Buffer.buffer(writer.toArray())));
+            await(() -> Pipeline.write(socket, new RespWriter().command(command)));
         }
 
         @Override

@@ -169,7 +169,7 @@ public final class LostWritesSaver {
             readValues(current);
         } else if (!current.rechecked && System.nanoTime() - current.beganNanos > CATCH_UP_NANOS) {
             current.rechecked = true;
-            current.tail.onSuccess(tail -> node.info("replication").onSuccess(info -> {
+            current.tail.onSuccess(tail -> node.readReplication().onSuccess(info -> {
                 if (info.lowestAcknowledgedOffset().orElse(0) < tail.end()) {
                     readValues(current);
                 }
@@ -258,7 +258,7 @@ public final class LostWritesSaver {
             // A partial resync, as after a switchover, proves that the successor has everything.
             return node.view()
                     .filter(ReportedNodeState::linkUp)
-                    .map(view -> node.info("replication")
+                    .map(view -> node.readReplication()
                             .map(info -> info.resumed().replicationId().equals(stream))
                             .otherwise(false)
                             .map(continued -> continued

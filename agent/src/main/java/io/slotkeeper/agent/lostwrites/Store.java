@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The folder of one agent's records. Each has a data file and a summary, which only the owner can read. All methods block. */
-final class Store {
+record Store(Path folder, LostWritesOptions options) {
     private static final String SUMMARY = ".summary";
     private static final String SERVED = "served-stream";
     private static final int MAX_RECORDS = 50;
@@ -30,14 +30,6 @@ final class Store {
 
     /** The server needs its disk more than the records do. */
     private static final int MAX_SHARE_OF_FREE_SPACE = 10;
-
-    private final Path folder;
-    private final LostWritesOptions options;
-
-    Store(Path folder, LostWritesOptions options) {
-        this.folder = folder;
-        this.options = options;
-    }
 
     /** Returns the file for the commands as the server wrote them. */
     Path commands() {

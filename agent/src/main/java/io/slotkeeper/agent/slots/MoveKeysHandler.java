@@ -42,7 +42,7 @@ public final class MoveKeysHandler {
     private final AgentOptions options;
     private final NodeWatch watch;
     private final BatchSize batchSize = new BatchSize();
-    private final FailedBatches failed = new FailedBatches();
+    private final BatchRollback rollback;
 
     /**
      * @param watch is notified before the node is blocked for a long time
@@ -51,6 +51,7 @@ public final class MoveKeysHandler {
         this.vertx = vertx;
         this.options = options;
         this.watch = watch;
+        this.rollback = new BatchRollback(vertx, node);
         this.node = node;
     }
 
@@ -80,7 +81,7 @@ public final class MoveKeysHandler {
     private Future<Outcome> confirmEmpty(SlotSet slots) {
         // Keys of failed batches may never be reported as moved: they may have expired, or arrived before the
         // interruption.
-        failed.forget(slots);
+        rollback.forget(slots);
         return OtherDatabases.count(watch, slots).compose(others -> {
             if (others.keys() > 0) {
                 String reason = "slots " + others.slots().abbreviated()
@@ -128,7 +129,6 @@ public final class MoveKeysHandler {
         private final SlotCommand.MoveKeys command;
         private final Validity validity;
         private final MigrationTarget target;
-        private final BatchRollback rollback;
 
         private final KeyLister lister;
         private final Deque<KeyBatch> pending = new ArrayDeque<>();
@@ -166,7 +166,6 @@ public final class MoveKeysHandler {
             this.validity = validity;
             this.lister = new KeyLister(node, slots, BatchSize.MAX_KEYS);
             this.target = new MigrationTarget(vertx, options, node, command.target());
-            this.rollback = new BatchRollback(vertx, node, target, failed, command.slots());
         }
 
         /**
@@ -186,7 +185,7 @@ public final class MoveKeysHandler {
             if (!failureReason.isEmpty()) {
                 return Future.succeededFuture(Optional.of(failureReason));
             }
-            return rollback.run().compose(clean -> {
+            return rollback.run(command.slots(), target).compose(clean -> {
                 if (shouldStop() || (pending.isEmpty() && !lister.hasNext())) {
                     return Future.succeededFuture(Optional.of(""));
                 }
@@ -262,7 +261,7 @@ public final class MoveKeysHandler {
         private Future<Void> onErrorReply(KeyBatch batch, NodeReply reply) {
             if (MigrateCommand.isStaleCopy(reply)) {
                 // The next step deletes the copy, and the key is listed again.
-                failed.markPossiblyStale(batch.names());
+                rollback.markPossiblyStale(batch.names());
                 return Future.succeededFuture();
             }
             failureReason = migrateCommand.describeError(reply);
@@ -273,7 +272,7 @@ public final class MoveKeysHandler {
             }
             // A target may refuse keys for minutes. Wait, so that clients can write before the next attempt pauses them
             // again.
-            return rollback.runPaused()
+            return rollback.runPaused(command.slots(), target)
                     .transform(ended -> interrupted
                             ? Future.<Void>succeededFuture()
                             : vertx.timer(2 * BatchRollback.PAUSE_MILLIS).<Void>mapEmpty());
@@ -281,10 +280,10 @@ public final class MoveKeysHandler {
 
         private void recordFailure(KeyBatch batch, boolean interrupted) {
             if (interrupted) {
-                failed.markInterrupted(batch.names());
+                rollback.markInterrupted(batch.names());
             }
             if (!batch.onTarget()) {
-                failed.markPossiblyStale(batch.names());
+                rollback.markPossiblyStale(batch.names());
             }
         }
 
@@ -316,7 +315,7 @@ public final class MoveKeysHandler {
         }
 
         private void recordSuccess(KeyBatch batch, long batchStartNanos) {
-            failed.markMoved(batch.names());
+            rollback.markMoved(batch.names());
             long bytes = batch.bytes();
             moved += batch.keys().size();
             movedBytes += bytes;
@@ -331,9 +330,9 @@ public final class MoveKeysHandler {
             List<SizedKey> together = new ArrayList<>();
             for (SizedKey key : keys) {
                 boolean exists = onTarget.contains(key.key());
-                if (exists && failed.isUnconfirmed(key.key())) {
+                if (exists && rollback.isUnconfirmed(key.key())) {
                     // Without a gate, a failed call can arrive after its rollback.
-                    failed.markPossiblyStale(List.of(key.key()));
+                    rollback.markPossiblyStale(List.of(key.key()));
                     exists = false;
                 }
                 if (exists || isBig(key)) {
@@ -373,7 +372,7 @@ public final class MoveKeysHandler {
 
         /** A key that has timed out may hide a few huge elements among many small ones. */
         private RedisRequest usage(Buffer key) {
-            return failed.hasTimedOut(key)
+            return rollback.hasTimedOut(key)
                     ? RedisRequest.memoryUsage(key.getBytes(), THOROUGH_SAMPLES)
                     : RedisRequest.memoryUsage(key.getBytes());
         }

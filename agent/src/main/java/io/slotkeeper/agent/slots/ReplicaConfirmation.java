@@ -24,7 +24,7 @@ final class ReplicaConfirmation {
      * @param needed tests {@code INFO replication} for a replica to wait for; without one, the result is true
      */
     static Future<Boolean> await(NodeCommands node, Predicate<InfoReply> needed) {
-        return node.info("replication")
+        return node.readReplication()
                 .compose(info -> needed.test(info) ? await(node, info.offset()) : Future.succeededFuture(true));
     }
 

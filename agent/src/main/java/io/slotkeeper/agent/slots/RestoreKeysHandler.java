@@ -244,7 +244,7 @@ public final class RestoreKeysHandler {
          * all in the slots, because a node that is forced to give up slots deletes their keys itself.
          */
         private Future<Boolean> wereDeletedByClients(ReplicationPosition copied) {
-            return toOwner.serving().info("replication").compose(info -> {
+            return toOwner.serving().readReplication().compose(info -> {
                 if (!info.isPrimary()) {
                     return Future.failedFuture("the new owner of the slots is a replica");
                 }

@@ -8,7 +8,6 @@ import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.cluster.ClusterDriver;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
@@ -33,7 +32,7 @@ class PromotionWarmUpTest {
         RecordingNode node = new RecordingNode();
         AgentOptions options = new AgentOptionsBuilder("a1", RedisAddress.tcp("127.0.0.1", 1)).build();
         // The driver is never started, so it connects to nothing and calls no listener.
-        NodeDriver driver = new ClusterDriver(vertx, options, new NodeSettings(), null);
+        NodeDriver driver = new ClusterDriver(vertx, options, null);
         assertThat(new PromotionWarmUp(vertx, node, driver).run().succeeded()).isTrue();
         assertThat(node.commands).containsExactly("PING");
         vertx.close();

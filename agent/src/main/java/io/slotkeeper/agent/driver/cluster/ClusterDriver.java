@@ -2,14 +2,13 @@ package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.SlotRequests;
-import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.Promotion;
+import io.slotkeeper.agent.driver.WritePause;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
@@ -44,7 +43,6 @@ public final class ClusterDriver implements NodeDriver {
 
     private final Vertx vertx;
     private final AgentOptions options;
-    private final NodeSettings settings;
     private final NodeWatch node;
     private final RejoinDelayShortener rejoinDelay;
     private final MembershipCommands members;
@@ -53,12 +51,11 @@ public final class ClusterDriver implements NodeDriver {
     private final ImportExpiry expiry = new ImportExpiry(System.nanoTime());
 
     /** Creates the driver without connecting. */
-    public ClusterDriver(Vertx vertx, AgentOptions options, NodeSettings settings, NodeWatch node) {
+    public ClusterDriver(Vertx vertx, AgentOptions options, NodeWatch node) {
         this.vertx = vertx;
         this.options = options;
-        this.settings = settings;
         this.node = node;
-        this.rejoinDelay = new RejoinDelayShortener(vertx, node, settings);
+        this.rejoinDelay = new RejoinDelayShortener(vertx, node);
         this.members = new MembershipCommands(vertx, options, node, rejoinDelay);
         this.promotion = new ClusterPromotion(vertx, node, rejoinDelay::shorten);
     }
@@ -93,11 +90,11 @@ public final class ClusterDriver implements NodeDriver {
     /** A replica redirects writes to its primary, so only a primary needs a fence. */
     @Override
     public List<RedisRequest> fence() {
-        return settings.fence();
+        return node.settings().fence();
     }
 
     @Override
-    public CommandHandler newHandler(ClientPause pause, NodeCommands unfenced) {
+    public CommandHandler newHandler(WritePause pause, NodeCommands unfenced) {
         NodeCommands side = new SideConnection(vertx, options).serving();
         SideConnection firstLane = new SideConnection(vertx, options);
         SlotLanes lanes = new SlotLanes(vertx, options, firstLane);

@@ -10,7 +10,6 @@ import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.OpenSlotGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,17 +61,6 @@ final class ClusterProbe implements TopologyProbe {
         return "raft".equalsIgnoreCase(settings.fields().get("cluster-protocol"))
                 ? Optional.of(NodeProblem.UNSUPPORTED_VERSION)
                 : Optional.empty();
-    }
-
-    @Override
-    public Optional<NodeProblem> problemOfData() {
-        return nodes.filter(all -> all.lines().size() == 1 && all.ownership().isEmpty())
-                .map(alone -> NodeProblem.DATA_WITHOUT_SLOTS);
-    }
-
-    @Override
-    public boolean isLoading(List<NodeReply> replies) {
-        return false;
     }
 
     @Override
@@ -146,18 +134,6 @@ final class ClusterProbe implements TopologyProbe {
     @Override
     public boolean isServing() {
         return cluster.text("cluster_state").equals("ok");
-    }
-
-    @Override
-    public boolean ownsKeys() {
-        return position.filter(own -> !own.slots().isEmpty()).isPresent();
-    }
-
-    @Override
-    public boolean isImporting() {
-        return position.filter(own -> own.anomalies().openSlots().stream()
-                        .anyMatch(open -> open.direction() == OpenSlotGroup.Direction.IMPORTING))
-                .isPresent();
     }
 
     @Override

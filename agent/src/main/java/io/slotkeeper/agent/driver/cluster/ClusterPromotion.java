@@ -13,12 +13,14 @@ import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.driver.cluster.Takeover;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -30,8 +32,10 @@ import java.util.function.Function;
  *
  * <p>The takeover's transaction also sets the IMPORTING and MIGRATING states, and runs {@code CLUSTER FORGET} for
  * former primaries whose latest claims the node has not received.
+ *
+ * @param shortenRejoinDelay shortens the delay before the new primary accepts writes after it was in a minority
  */
-final class ClusterPromotion implements Promotion {
+record ClusterPromotion(Vertx vertx, WatchedNode node, Runnable shortenRejoinDelay) implements Promotion {
     private static final long FOREIGN_SLOTS_TIMEOUT_NANOS = 1_000_000_000L;
     /**
      * How long to wait for the node to learn its primary's slots. Without them the node cannot be promoted, and the
@@ -54,21 +58,6 @@ final class ClusterPromotion implements Promotion {
      */
     private static final RedisRequest UNREPLICATED_TAKEOVER = RedisRequest.of(
             "EVAL", "redis.set_repl(redis.REPL_NONE) return redis.call('CLUSTER', 'FAILOVER', 'TAKEOVER')", "0");
-
-    private final Vertx vertx;
-    private final WatchedNode node;
-    private final Runnable shortenRejoinDelay;
-
-    /**
-     * Creates the promotion steps for a node.
-     *
-     * @param shortenRejoinDelay shortens the delay before the new primary accepts writes after it was in a minority
-     */
-    ClusterPromotion(Vertx vertx, WatchedNode node, Runnable shortenRejoinDelay) {
-        this.vertx = vertx;
-        this.node = node;
-        this.shortenRejoinDelay = shortenRejoinDelay;
-    }
 
     @Override
     public Future<Optional<String>> prepare(AgentCommand.Promote command) {
@@ -93,7 +82,7 @@ final class ClusterPromotion implements Promotion {
 
     @Override
     public Optional<String> obstacle(AgentCommand.Promote command) {
-        return takeover(command).flatMap(slots -> slots.obstacle().or(() -> TakeoverCommands.obstacle(slots, node)));
+        return takeover(command).flatMap(slots -> slots.obstacle().or(() -> serverObstacle(slots)));
     }
 
     @Override
@@ -180,7 +169,7 @@ final class ClusterPromotion implements Promotion {
      */
     private List<RedisRequest> takeOverRequests(
             AgentCommand.Promote command, Optional<Takeover> slots, RedisRequest takeover) {
-        List<RedisRequest> requests = TakeoverCommands.around(takeover, slots, node);
+        List<RedisRequest> requests = withSlotCommands(takeover, slots);
         slots.map(Takeover::slotStates)
                 .orElse(command.slotStates())
                 .forEach(stateChange -> stateChange.slots().stream()
@@ -304,5 +293,65 @@ final class ClusterPromotion implements Promotion {
         return NodeReply.firstError(replies)
                 .or(() -> NodeReply.firstError(replies.getLast().elements()))
                 .orElse("");
+    }
+
+    /**
+     * Orders a takeover and the commands that give the replica additional slots.
+     *
+     * <p>During a takeover, Valkey deletes the keys of all slots that it neither owns nor imports, and Redis 8.4 deletes
+     * some of them. Both therefore get their slots before the takeover. A replica cannot set slots to IMPORTING, so a
+     * Valkey replica temporarily owns the slots that it will only import, and those that it wrongly attributes to another
+     * node. That ownership ends within the transaction, before Valkey announces its slots.
+     *
+     * <p>From Valkey 9.2 on, a replica cannot own slots. It gets them after the takeover, and is not promoted if that would delete keys.
+     *
+     * <p>Returns the takeover and its surrounding commands as a mutable list. {@code slots} is empty if the node is not a
+     * replica.
+     */
+    private List<RedisRequest> withSlotCommands(RedisRequest takeover, Optional<Takeover> slots) {
+        List<RedisRequest> requests = new ArrayList<>();
+        if (slots.isEmpty()) {
+            requests.add(takeover);
+            return requests;
+        }
+        Optional<ReportedNodeState> valkey = node.view()
+                .filter(ReportedNodeState::mayBeValkey)
+                .filter(nodeState -> !node.isValkeyWith(Capability.REPLICAS_REFUSE_SLOTS));
+        SlotSet temporarySlots = valkey.map(nodeState -> temporarySlots(
+                        slots.get(), nodeState, node.isValkeyWith(Capability.ANNOUNCES_AFTER_TRANSACTION)))
+                .orElse(SlotSet.empty());
+        // Use one command per slot: a slot without an owner fails its whole command, and the temporary ownership must
+        // end regardless of what gossip has changed.
+        temporarySlots.stream().mapToObj(SlotRequests::disown).forEach(requests::add);
+        requests.addAll(SlotRequests.chunked("ADDSLOTS", temporarySlots));
+        requests.addAll(SlotRequests.chunked("DELSLOTS", slots.get().slotsToUnassign()));
+        requests.addAll(SlotRequests.chunked("ADDSLOTS", slots.get().slotsToAdd()));
+        boolean deletesKeys = valkey.isPresent() || node.is(ReportedNodeState::mayTrimAtTakeover);
+        requests.add(deletesKeys ? requests.size() : 0, takeover);
+        requests.addAll(SlotRequests.chunked("DELSLOTS", temporarySlots));
+        return requests;
+    }
+
+    /** Returns why the takeover must not run on this server; empty if it may. */
+    private Optional<String> serverObstacle(Takeover slots) {
+        return node.view()
+                .filter(nodeState -> node.isValkeyWith(Capability.REPLICAS_REFUSE_SLOTS))
+                .map(nodeState -> slots.slotsAtRisk(nodeState.anomalies().open()))
+                .filter(atRisk -> !atRisk.isEmpty())
+                .map(atRisk -> "a takeover would delete the keys of slots " + atRisk.abbreviated()
+                        + ", which the node neither imports nor attributes to its primary");
+    }
+
+    /**
+     * Returns the slots to own temporarily. Awaited slots are included even if the node was seen importing them,
+     * because their IMPORTING state may have been cleared since.
+     */
+    private static SlotSet temporarySlots(
+            Takeover slots, ReportedNodeState nodeState, boolean announcesAfterTransaction) {
+        return announcesAfterTransaction
+                ? slots.awaitedSlots()
+                        .union(slots.slotsWithoutState(nodeState.anomalies().open()))
+                        .union(slots.misattributedSlots())
+                : slots.awaitedSlots();
     }
 }

@@ -42,8 +42,8 @@ final class CopySlotsHandler {
     private final CutoverPause pause;
     private final FinishedCopies finished;
     private final CutoverHandler cutovers;
-    private final DisconnectTracker disconnects = new DisconnectTracker();
     private Optional<SlotCopy> copy = Optional.empty();
+    private final DisconnectTracker disconnects = new DisconnectTracker();
 
     CopySlotsHandler(
             Vertx vertx,

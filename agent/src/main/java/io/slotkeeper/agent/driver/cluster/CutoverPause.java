@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.driver.cluster;
 
-import io.slotkeeper.agent.driver.ClientPause;
+import io.slotkeeper.agent.driver.WritePause;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -14,11 +14,11 @@ import io.vertx.core.Future;
  * the target.
  */
 final class CutoverPause {
-    private final ClientPause writes;
+    private final WritePause writes;
     private SlotSet slots = SlotSet.empty();
     private long endsNanos;
 
-    CutoverPause(ClientPause writes) {
+    CutoverPause(WritePause writes) {
         this.writes = writes;
     }
 

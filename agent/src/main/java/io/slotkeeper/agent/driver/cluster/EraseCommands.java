@@ -19,15 +19,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Executes the commands that delete a node's data: a false primary yields, and a removed node retires. */
-final class EraseCommands {
-
-    private final NodeWatch node;
-    private final NodeCommands unfenced;
-
-    EraseCommands(NodeWatch node, NodeCommands unfenced) {
-        this.node = node;
-        this.unfenced = unfenced;
-    }
+record EraseCommands(NodeWatch node, NodeCommands unfenced) {
 
     /**
      * Removes the slots and keys of a node that wrongly considers itself a primary. The slots are removed first: a node

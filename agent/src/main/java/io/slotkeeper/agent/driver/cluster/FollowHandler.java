@@ -84,7 +84,7 @@ record FollowHandler(NodeWatch node) {
     }
 
     private Future<InfoReply> replication() {
-        return node.serving().info("replication");
+        return node.serving().readReplication();
     }
 
     private Future<Outcome> replicate(NodeId primary) {

@@ -36,14 +36,12 @@ final class RejoinDelayShortener {
 
     private final Vertx vertx;
     private final NodeWatch node;
-    private final NodeSettings settings;
     /** Whether the node timeout is currently shortened, in which case it must not be saved as the value to restore. */
     private boolean shortened;
 
-    RejoinDelayShortener(Vertx vertx, NodeWatch node, NodeSettings settings) {
+    RejoinDelayShortener(Vertx vertx, NodeWatch node) {
         this.vertx = vertx;
         this.node = node;
-        this.settings = settings;
     }
 
     /**
@@ -76,13 +74,13 @@ final class RejoinDelayShortener {
     }
 
     private void restoreOnceWritable(String regularTimeout) {
-        settings.nodeTimeout(Optional.of(regularTimeout));
+        node.settings().nodeTimeout(Optional.of(regularTimeout));
         awaitWritable(System.nanoTime())
                 .transform(
                         waited -> node.run(List.of(RedisRequest.configSet(NodeSettings.NODE_TIMEOUT, regularTimeout))))
                 .onComplete(restored -> {
                     shortened = false;
-                    settings.nodeTimeout(Optional.empty());
+                    node.settings().nodeTimeout(Optional.empty());
                 });
     }
 

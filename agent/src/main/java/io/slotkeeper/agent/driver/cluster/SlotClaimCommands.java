@@ -20,23 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Executes the commands that add to, withdraw or strengthen the node's claim to slots, outside a migration. */
-final class SlotClaimCommands {
+/**
+ * Executes the commands that add to, withdraw or strengthen the node's claim to slots, outside a migration.
+ *
+ * @param slowConnection a second connection to the same node, for slow commands
+ */
+record SlotClaimCommands(
+        NodeWatch node, NodeCommands slowConnection, RejoinDelayShortener shortRejoin, CutoverPause pause) {
     private static final int BATCH_SIZE = 500;
-
-    private final NodeWatch node;
-    private final RejoinDelayShortener shortRejoin;
-    private final NodeCommands slowConnection;
-    private final CutoverPause pause;
-
-    /** @param slowConnection a second connection to the same node, for slow commands */
-    SlotClaimCommands(
-            NodeWatch node, NodeCommands slowConnection, RejoinDelayShortener shortRejoin, CutoverPause pause) {
-        this.slowConnection = slowConnection;
-        this.pause = pause;
-        this.node = node;
-        this.shortRejoin = shortRejoin;
-    }
 
     /** Assigns unowned slots to the node. The node accepts writes shortly afterwards. */
     Future<Outcome> assign(SlotCommand.AssignSlots command) {

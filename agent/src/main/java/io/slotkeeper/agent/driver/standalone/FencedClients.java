@@ -1,10 +1,9 @@
 package io.slotkeeper.agent.driver.standalone;
 
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.OrdinaryClients;
 import io.slotkeeper.agent.node.RedisRequest;
-import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.vertx.core.Future;
 import java.util.regex.Pattern;
@@ -24,8 +23,7 @@ final class FencedClients {
 
     private static final long UNKNOWN = -1;
 
-    private final WatchedNode node;
-    private final NodeSettings settings;
+    private final NodeWatch node;
     /** The server's count of rejected writes at the last check during this fence. */
     private long rejected = UNKNOWN;
 
@@ -33,9 +31,8 @@ final class FencedClients {
     private boolean checking;
     private boolean logged;
 
-    FencedClients(WatchedNode node, NodeSettings settings) {
+    FencedClients(NodeWatch node) {
         this.node = node;
-        this.settings = settings;
     }
 
     /** Called after every probe. */
@@ -54,7 +51,7 @@ final class FencedClients {
     }
 
     private boolean isFencedPrimary() {
-        return settings.isManaged()
+        return node.settings().isManaged()
                 && node.isViewFresh()
                 && node.is(nodeState -> nodeState.role() == NodeRole.PRIMARY && nodeState.fenced());
     }

@@ -1,8 +1,8 @@
 package io.slotkeeper.agent.driver.standalone;
 
-import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.driver.Erasure;
 import io.slotkeeper.agent.driver.ShardAddresses;
+import io.slotkeeper.agent.driver.WritePause;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
@@ -28,24 +28,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Attaches a server without cluster mode to a primary, and removes it from its group. */
-final class RoleCommands {
+record RoleCommands(Vertx vertx, WatchedNode node, WritePause pause, ShardAddresses addresses) {
     private static final List<RedisRequest> DISCONNECT_CLIENTS = List.of(
             RedisRequest.of("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes"),
             RedisRequest.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"));
 
     private static final Logger LOG = LoggerFactory.getLogger(RoleCommands.class);
-
-    private final Vertx vertx;
-    private final ShardAddresses addresses;
-    private final WatchedNode node;
-    private final ClientPause pause;
-
-    RoleCommands(Vertx vertx, WatchedNode node, ClientPause pause, ShardAddresses addresses) {
-        this.vertx = vertx;
-        this.addresses = addresses;
-        this.node = node;
-        this.pause = pause;
-    }
 
     /**
      * Makes the node a replica. The clients of a former primary are disconnected while its writes are still paused, so that

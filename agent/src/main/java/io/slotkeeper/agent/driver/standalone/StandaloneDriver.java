@@ -1,16 +1,15 @@
 package io.slotkeeper.agent.driver.standalone;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.PeerConnections;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.driver.ShardAddresses;
+import io.slotkeeper.agent.driver.WritePause;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.Subscription;
@@ -36,7 +35,6 @@ import java.util.Optional;
 public final class StandaloneDriver implements NodeDriver {
     private final Vertx vertx;
     private final AgentOptions options;
-    private final NodeSettings settings;
     private final NodeWatch node;
     private final NodeId addressId;
     private final Promotion promotion;
@@ -47,19 +45,17 @@ public final class StandaloneDriver implements NodeDriver {
     private StandaloneProbe probe;
 
     /** Creates the driver without connecting. */
-    public StandaloneDriver(
-            Vertx vertx, AgentOptions options, NodeSettings settings, NodeWatch node, ShardAddresses addresses) {
+    public StandaloneDriver(Vertx vertx, AgentOptions options, NodeWatch node, ShardAddresses addresses) {
         this.addresses = addresses;
         this.vertx = vertx;
         this.options = options;
-        this.settings = settings;
         this.node = node;
         this.addressId =
                 NodeId.ofAddress(options.announced().host(), options.announced().port());
         this.hellos = new Subscription(
                 vertx, options, SentinelHellos.CHANNEL, message -> sentinels.onMessage(message, System.nanoTime()));
         this.promotion = new StandalonePromotion(node, this::replication);
-        this.fencedClients = new FencedClients(node, settings);
+        this.fencedClients = new FencedClients(node);
         this.probe = new StandaloneProbe(NodeId.ofAgent(options.name()), addresses);
     }
 
@@ -128,15 +124,15 @@ public final class StandaloneDriver implements NodeDriver {
     @Override
     public List<RedisRequest> fence() {
         if (probe.allowsReplicaWrites()) {
-            settings.remember(StandaloneProbe.READ_ONLY, "no");
+            node.settings().remember(StandaloneProbe.READ_ONLY, "no");
         }
-        List<RedisRequest> requests = new ArrayList<>(settings.fence());
+        List<RedisRequest> requests = new ArrayList<>(node.settings().fence());
         requests.add(RedisRequest.configSet(StandaloneProbe.READ_ONLY, "yes"));
         return requests;
     }
 
     @Override
-    public CommandHandler newHandler(ClientPause pause, NodeCommands unfenced) {
+    public CommandHandler newHandler(WritePause pause, NodeCommands unfenced) {
         RedisPing ping = new RedisPing(vertx);
         RoleCommands roles = new RoleCommands(vertx, node, pause, addresses);
         PeerConnections peers = new PeerConnections(vertx, options);

@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.driver.standalone;
 
 import io.slotkeeper.agent.driver.ShardAddresses;
-import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
@@ -42,18 +41,8 @@ final class StandaloneProbe implements TopologyProbe {
     }
 
     @Override
-    public List<RedisRequest> fullRequests() {
-        return List.of();
-    }
-
-    @Override
     public RedisRequest settingsRequest() {
         return RedisRequest.configGet("cluster-enabled");
-    }
-
-    @Override
-    public Optional<NodeProblem> problemOfError(NodeReply error) {
-        return Optional.empty();
     }
 
     @Override
@@ -61,11 +50,6 @@ final class StandaloneProbe implements TopologyProbe {
         return "yes".equals(settings.fields().get("cluster-enabled"))
                 ? Optional.of(NodeProblem.CLUSTER_ENABLED)
                 : Optional.empty();
-    }
-
-    @Override
-    public Optional<NodeProblem> problemOfData() {
-        return Optional.empty();
     }
 
     /** No command is rejected by every loading server and accepted by every stale replica, so this reads a field. */
@@ -125,26 +109,6 @@ final class StandaloneProbe implements TopologyProbe {
     @Override
     public Optional<Position> position() {
         return position;
-    }
-
-    @Override
-    public boolean isServing() {
-        return true;
-    }
-
-    @Override
-    public boolean ownsKeys() {
-        return replication.isPrimary();
-    }
-
-    @Override
-    public boolean isImporting() {
-        return false;
-    }
-
-    @Override
-    public Optional<ClusterNodesReply> clusterNodes() {
-        return Optional.empty();
     }
 
     /** Returns the last reply to {@code INFO replication}. */

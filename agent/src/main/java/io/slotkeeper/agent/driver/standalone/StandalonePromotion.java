@@ -18,16 +18,8 @@ import java.util.function.Supplier;
 /**
  * Sends {@code REPLICAOF NO ONE} and the probe that verifies it as one pipeline.
  */
-final class StandalonePromotion implements Promotion {
+record StandalonePromotion(WatchedNode node, Supplier<InfoReply> replication) implements Promotion {
     static final RedisRequest STOP_REPLICATING = RedisRequest.of("REPLICAOF", "NO", "ONE");
-
-    private final WatchedNode node;
-    private final Supplier<InfoReply> replication;
-
-    StandalonePromotion(WatchedNode node, Supplier<InfoReply> replication) {
-        this.node = node;
-        this.replication = replication;
-    }
 
     @Override
     public Future<Optional<String>> prepare(AgentCommand.Promote command) {

@@ -18,9 +18,9 @@ public interface NodeCommands {
         return run(List.of(request)).map(replies -> replies.get(0));
     }
 
-    /** Runs {@code INFO} for one section. The result has no fields if the node rejects it. */
-    default Future<InfoReply> info(String section) {
-        return run(RedisRequest.of("INFO", section)).map(NodeReply::info);
+    /** Runs {@link RedisRequest#INFO_REPLICATION}. The result has no fields if the node rejects it. */
+    default Future<InfoReply> readReplication() {
+        return run(RedisRequest.INFO_REPLICATION).map(NodeReply::info);
     }
 
     /**

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Builds the probe requests for the node and derives the node's state from the replies. Each {@link Depth} includes all
@@ -116,6 +117,13 @@ public final class NodeProbe {
         return topology;
     }
 
+    /** Returns whether the node is importing keys from another node. Restoring a single key may take a long time. */
+    boolean isImporting() {
+        return topology.clusterNodes()
+                .filter(nodes -> !nodes.myself().importingSlots().isEmpty())
+                .isPresent();
+    }
+
     /** Returns the node's reported state; empty before the first complete probe. */
     Optional<ReportedNodeState> nodeState() {
         return topology.position().map(this::nodeState);
@@ -179,13 +187,13 @@ public final class NodeProbe {
 
     /**
      * Returns whether the node is a primary that owns keys, has just started from whatever was on its disk, and would
-     * serve a full sync.
+     * serve a full sync. Its replicas may hold data that it has lost.
      */
     private boolean mayOverwriteReplicas() {
         return (parked || mayHaveStartupRole())
                 && replication.isPrimary()
                 && (!syncHeld || ignoresSyncDelay)
-                && topology.ownsKeys();
+                && topology.position().filter(own -> !own.slots().isEmpty()).isPresent();
     }
 
     /**
@@ -198,14 +206,16 @@ public final class NodeProbe {
                 && (guard == SyncGuard.ELECTED || guard == SyncGuard.FENCED || guard == SyncGuard.BARRED);
     }
 
-    ReplicationFacts replicationFacts() {
-        return new ReplicationFacts(
-                priority,
-                replication.acknowledgingReplicas(),
-                replication.responsiveReplicas(),
-                applyErrors(),
-                replication.hasWaitingReplica(),
-                replication.primaryAddress());
+    /** Adds what the leader needs to know about the node's replication, besides its state. */
+    NodeCondition addReplication(NodeCondition condition, OptionalInt priorityOverride) {
+        return condition
+                .withReplication(priorityOverride.orElse(priority), replication.acknowledgingReplicas())
+                .withStream(replication.responsiveReplicas(), applyErrors())
+                .withSyncRequested(replication.hasWaitingReplica());
+    }
+
+    Optional<String> primaryAddress() {
+        return replication.primaryAddress();
     }
 
     long expiredTimers() {
@@ -320,9 +330,13 @@ public final class NodeProbe {
             needsFence = !fenced && (parked || (topology.isStandalone() && settings.isManaged() && restarted));
             recordProcess(details.get(2), details.get(3), reportedSettings);
         }
-        Optional<NodeProblem> problem =
-                keys > 0 && replication.isPrimary() ? topology.problemOfData() : Optional.empty();
-        return problem.isPresent() ? ProbeOutcome.unusable(problem.get(), true) : ProbeOutcome.UP;
+        boolean withoutSlots = keys > 0
+                && replication.isPrimary()
+                && topology.clusterNodes()
+                        .filter(all ->
+                                all.lines().size() == 1 && all.ownership().isEmpty())
+                        .isPresent();
+        return withoutSlots ? ProbeOutcome.unusable(NodeProblem.DATA_WITHOUT_SLOTS, true) : ProbeOutcome.UP;
     }
 
     private void readReplication(InfoReply reported) {
@@ -377,7 +391,7 @@ public final class NodeProbe {
         settings.nodeTimeout()
                 .ifPresent(regularTimeout -> reportedSettings.put(NodeSettings.NODE_TIMEOUT, regularTimeout));
         config = NodeConfig.of(reportedSettings);
-        priority = ReplicationFacts.priorityIn(reportedSettings);
+        priority = priorityIn(reportedSettings);
         hasRequiredSettings = topology.hasRequiredSettings(reportedSettings);
         if (hasRequiredSettings && (!topology.isStandalone() || settings.isConfigured(knownRunId))) {
             settings.managed(true);
@@ -528,5 +542,13 @@ public final class NodeProbe {
         int count() {
             return (int) Math.min(total - earlier, MAX_COUNT);
         }
+    }
+
+    /** Returns the priority among a server's settings, or the default if they lack it. */
+    private static int priorityIn(Map<String, String> settings) {
+        String value = settings.getOrDefault("replica-priority", "");
+        return value.matches("[0-9]{1,18}")
+                ? (int) Math.min(Long.parseLong(value), NodeCondition.MAX_PRIORITY)
+                : NodeCondition.DEFAULT_PRIORITY;
     }
 }

@@ -11,6 +11,7 @@ import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.agent.ProcessTracker;
 import io.slotkeeper.core.detect.ProcessEvidence;
 import io.slotkeeper.core.protocol.Capability;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -19,6 +20,7 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +58,7 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
     private final NodeOptions options;
     private final AgentTiming timing;
     private final ReconnectingConnection connection;
-    private final NodeSettings settings;
+    private final NodeSettings settings = new NodeSettings();
     private final ServerMode mode;
     private final SyncGuardKeeper syncGuard;
     private final NodeProcess osProcess;
@@ -93,17 +95,17 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
     /** The last connection failure that was logged; empty while connected. */
     private Optional<ConnectFailure> failure = Optional.empty();
 
-    public NodeWatch(Vertx vertx, NodeOptions options, NodeSettings settings, ServerMode mode, Listener listener) {
+    public NodeWatch(Vertx vertx, NodeOptions options, ServerMode mode, Listener listener) {
         this.options = options;
         this.timing = options.timing();
         this.listener = listener;
         this.tracker = new ProcessTracker(
                 new Host(), timing.heartbeat().toNanos(), timing.hangAfter().toNanos(), System.nanoTime());
         this.vertx = vertx;
-        this.settings = settings;
+
         this.mode = mode;
 
-        this.syncGuard = new SyncGuardKeeper(this, options.redis(), mode::fence, listener, settings::isManaged);
+        this.syncGuard = new SyncGuardKeeper(this, options.redis(), mode, listener);
         this.exitWatch = new ProcessExitWatch(vertx, this::checkLiveness, this::onProcessExit);
         this.osProcess = new NodeProcess(vertx, timing.hangAfter(), timing.busyAfter(), exitWatch::onCheckResult);
         this.port = new ServerPort(options.redis(), options.announced());
@@ -369,12 +371,21 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
         return probe.process();
     }
 
-    /** Returns the facts that belong to the last reported state; empty before the first one. */
-    public Optional<ReplicationFacts> replicationFacts() {
-        return nodeState.map(known -> probe.replicationFacts());
+    /** Adds the replication facts that belong to the last reported state. A given priority replaces the server's {@code replica-priority}. */
+    public NodeCondition addReplication(NodeCondition condition, OptionalInt priority) {
+        return probe.addReplication(condition, priority);
     }
 
-    /** Returns {@link ReplicationFacts#applyErrors}, more cheaply. */
+    /** Returns the host and port of a replica's primary, separated by a space. */
+    public Optional<String> primaryAddress() {
+        return nodeState.flatMap(known -> probe.primaryAddress());
+    }
+
+    public NodeSettings settings() {
+        return settings;
+    }
+
+    /** Returns the number of its primary's commands that a replica has failed to apply since its last full sync. */
     public int applyErrors() {
         return probe.applyErrors();
     }
@@ -407,8 +418,7 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
         @Override
         public ProcessState classifySilence(long silentNanos, boolean inScript, long now) {
             boolean silenceAllowed = now - silenceAllowedUntil < 0
-                    || (silentNanos < LARGEST_VALUE_MILLIS * 1_000_000
-                            && probe.topology().isImporting());
+                    || (silentNanos < LARGEST_VALUE_MILLIS * 1_000_000 && probe.isImporting());
             return osProcess.classifySilence(silentNanos, inScript, silenceAllowed);
         }
 

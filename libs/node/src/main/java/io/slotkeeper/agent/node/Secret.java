@@ -1,10 +1,5 @@
 package io.slotkeeper.agent.node;
 
-import io.slotkeeper.core.codec.SavedText;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -46,30 +41,6 @@ public final class Secret {
     /** Replaces this secret's value with the given one. */
     public void update(Secret replacement) {
         value = replacement.value;
-    }
-
-    /**
-     * Reads a secret from a file, dropping the final line break. Blocks.
-     *
-     * @throws IllegalArgumentException if the file is empty
-     * @throws UncheckedIOException if the file cannot be read
-     */
-    public static Secret ofFile(Path file) {
-        return from(() -> read(file));
-    }
-
-    private static String read(Path file) {
-        try {
-            String text = SavedText.decode(Files.readAllBytes(file)).replaceFirst("\\R\\z", "");
-            if (text.isEmpty()) {
-                throw new IllegalArgumentException("the password file " + file
-                        + " is empty; write the password into it, or leave the setting out");
-            }
-            return text;
-        } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "the password file " + file + " cannot be read; check that it exists and is readable", e);
-        }
     }
 
     /** Returns the plain value. Use it only to send the password. */

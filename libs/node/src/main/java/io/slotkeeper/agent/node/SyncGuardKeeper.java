@@ -8,8 +8,6 @@ import io.slotkeeper.core.protocol.SyncGuard;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,27 +18,21 @@ import org.slf4j.LoggerFactory;
 final class SyncGuardKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(SyncGuardKeeper.class);
 
-    private final NodeCommands node;
+    private final NodeWatch node;
     private final RedisAddress address;
-    private final Supplier<List<RedisRequest>> fence;
+    private final ServerMode mode;
     private final NodeWatch.Listener leases;
-    private final BooleanSupplier managed;
+
     private final SyncGuardPolicy policy = new SyncGuardPolicy();
     private boolean changing;
     private boolean fencing;
     private boolean unparking;
     private boolean roleRefusalLogged;
 
-    SyncGuardKeeper(
-            NodeCommands node,
-            RedisAddress address,
-            Supplier<List<RedisRequest>> fence,
-            NodeWatch.Listener leases,
-            BooleanSupplier managed) {
-        this.managed = managed;
+    SyncGuardKeeper(NodeWatch node, RedisAddress address, ServerMode mode, NodeWatch.Listener leases) {
         this.node = node;
         this.address = address;
-        this.fence = fence;
+        this.mode = mode;
         this.leases = leases;
     }
 
@@ -48,7 +40,7 @@ final class SyncGuardKeeper {
     void guardNewProcess(NodeProbe probe) {
         if (probe.needsFence() && !fencing) {
             fencing = true;
-            node.run(fence.get())
+            node.run(mode.fence())
                     .map(replies -> replies.stream().noneMatch(NodeReply::isError))
                     .otherwise(false)
                     .onSuccess(confirmed -> {
@@ -115,7 +107,7 @@ final class SyncGuardKeeper {
                             && info.linkUp() == nodeState.linkUp()
                             && info.text("master_replid").equals(nodeState.replicationId())
                             && leased == leases.isConfirmedPrimary()
-                            && (!nodeState.isStandalone() || managed.getAsBoolean()));
+                            && (!nodeState.isStandalone() || node.settings().isManaged()));
         }
     }
 

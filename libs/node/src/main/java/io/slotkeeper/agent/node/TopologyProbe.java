@@ -38,22 +38,25 @@ public interface TopologyProbe {
     List<RedisRequest> lightRequests();
 
     /** Returns the additional requests of a full probe. */
-    List<RedisRequest> fullRequests();
+    default List<RedisRequest> fullRequests() {
+        return List.of();
+    }
 
     /** Returns the {@code CONFIG GET} for the settings of this mode. */
     RedisRequest settingsRequest();
 
     /** Returns the problem that an error reply reveals, such as a server in another mode. */
-    Optional<NodeProblem> problemOfError(NodeReply error);
+    default Optional<NodeProblem> problemOfError(NodeReply error) {
+        return Optional.empty();
+    }
 
     /** Returns the problem that the reply to {@link #settingsRequest} reveals. */
     Optional<NodeProblem> problemOfSettings(NodeReply settings);
 
-    /** Returns why a primary that holds keys cannot be managed; empty if it can. */
-    Optional<NodeProblem> problemOfData();
-
     /** Returns whether the replies to {@link #lightRequests} show that the server is loading its data. */
-    boolean isLoading(List<NodeReply> replies);
+    default boolean isLoading(List<NodeReply> replies) {
+        return false;
+    }
 
     /** Returns whether the settings that this mode requires are in effect. */
     boolean hasRequiredSettings(Map<String, String> settings);
@@ -77,17 +80,12 @@ public interface TopologyProbe {
     Optional<Position> position();
 
     /** Returns whether the node serves clients, ignoring any fence. */
-    boolean isServing();
-
-    /**
-     * Returns whether the node is responsible for keys as a primary, in which case its replicas may hold data that it
-     * has lost.
-     */
-    boolean ownsKeys();
-
-    /** Returns whether another node is migrating keys to this node. */
-    boolean isImporting();
+    default boolean isServing() {
+        return true;
+    }
 
     /** Returns the node's view of its cluster; always empty without cluster mode. */
-    Optional<ClusterNodesReply> clusterNodes();
+    default Optional<ClusterNodesReply> clusterNodes() {
+        return Optional.empty();
+    }
 }

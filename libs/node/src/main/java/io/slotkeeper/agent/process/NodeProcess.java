@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.process;
 
 import io.slotkeeper.agent.process.HangDetector.CpuTimes;
+import io.slotkeeper.agent.process.HangDetector.CpuWaitTime;
 import io.slotkeeper.core.detect.ProcessEvidence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Context;

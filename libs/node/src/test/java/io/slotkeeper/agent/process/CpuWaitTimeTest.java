@@ -2,6 +2,7 @@ package io.slotkeeper.agent.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.process.HangDetector.CpuWaitTime;
 import org.junit.jupiter.api.Test;
 
 class CpuWaitTimeTest {

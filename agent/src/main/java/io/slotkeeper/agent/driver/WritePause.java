@@ -1,6 +1,5 @@
-package io.slotkeeper.agent.command;
+package io.slotkeeper.agent.driver;
 
-import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
@@ -14,32 +13,21 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Pauses and resumes client writes, as its {@link PauseKeeper} decides. */
-final class WritePause implements ClientPause {
+/** Pauses and resumes client writes, as its {@link PauseKeeper} decides. The node is fenced if a pause expires before writes are resumed. */
+public record WritePause(NodeWatch node, ReplicationPoller poller, PauseKeeper pauses) {
     /** The maximum wait when resuming a pause that this agent process did not start. */
     private static final long MAX_WAIT_NANOS = 1_000_000_000;
-
-    private final NodeWatch node;
-    private final ReplicationPoller poller;
-    private final PauseKeeper pauses;
-
-    WritePause(NodeWatch node, ReplicationPoller poller, PauseKeeper pauses) {
-        this.node = node;
-        this.poller = poller;
-        this.pauses = pauses;
-    }
 
     /**
      * Sends {@code CLIENT PAUSE} and returns the offset that includes every write acknowledged before it. The pause
      * counts only once the node has confirmed it. If a busy node confirms so late that much of the pause is used up,
      * the pause is sent again.
      */
-    @Override
     public Future<Outcome> pause(AgentCommand.PauseWrites command, Validity validity) {
         return pause(command, false, validity);
     }
 
-    Future<Outcome> pauseForSwitchover(AgentCommand.PauseWrites command, Validity validity) {
+    public Future<Outcome> pauseForSwitchover(AgentCommand.PauseWrites command, Validity validity) {
         return pause(command, true, validity);
     }
 
@@ -92,13 +80,12 @@ final class WritePause implements ClientPause {
         return Future.succeededFuture(Outcome.failed(reason));
     }
 
-    @Override
+    /** Returns the {@link System#nanoTime()} at which the last confirmed pause expires. */
     public long endsNanos() {
         return pauses.endsNanos();
     }
 
     /** Sends {@code CLIENT UNPAUSE}. If the command requires it, first waits until the node has become a replica. */
-    @Override
     public Future<Outcome> resume(AgentCommand.ResumeWrites command, Validity validity) {
         if (!command.afterDemotion()) {
             return unpause();
