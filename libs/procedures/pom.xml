@@ -13,7 +13,9 @@
   <description>Rolling restarts, drills and the takeover from Sentinel, which run in the CLI.</description>
 
   <properties>
-    <layer.may-use>io.slotkeeper:*</layer.may-use>
+    <layer.may-use>io.slotkeeper:slotkeeper-transfer</layer.may-use>
+    <layer.shared>io.slotkeeper:slotkeeper-admin-client</layer.shared>
+    <layer.transitive>io.slotkeeper:slotkeeper-command-line</layer.transitive>
   </properties>
 
   <dependencies>
@@ -42,14 +44,6 @@
       <artifactId>slotkeeper-local-cluster</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-redis-client</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
@@ -68,4 +62,27 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>layers</id>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <!-- Each layer property names one module. Drills also need the hash tags of this one. -->
+                  <includes combine.children="append">
+                    <include>io.slotkeeper:slotkeeper-local-cluster</include>
+                  </includes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

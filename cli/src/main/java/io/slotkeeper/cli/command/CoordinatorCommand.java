@@ -2,8 +2,8 @@ package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
-import io.slotkeeper.admin.RestPaths;
 import io.slotkeeper.commandline.Cell;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
@@ -83,7 +83,7 @@ public abstract class CoordinatorCommand extends ClientCommand {
 
         @Override
         void run() {
-            printSentence(() -> client.delete(PATH + "/" + RestPaths.segment(coordinator), TIMEOUT));
+            printSentence(() -> client.delete(PATH + "/" + CoordinatorClient.segment(coordinator), TIMEOUT));
         }
     }
 

@@ -7,7 +7,6 @@ import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Style;
 import io.slotkeeper.procedures.drill.Drill;
 import io.slotkeeper.procedures.drill.DrillReport;
-import io.slotkeeper.procedures.drill.DrillSettings;
 import io.slotkeeper.procedures.drill.DrilledFault;
 import java.time.Duration;
 import java.util.Arrays;
@@ -97,17 +96,17 @@ public final class DrillCommand extends ClientCommand {
     void run() {
         checkedMillis("--hang-for", hangFor);
         require(bound == null || !bound.isZero(), "--bound is 0; it must be at least 1ms.");
+        List<DrilledFault> chosen = faults.isEmpty()
+                ? DEFAULT_FAULTS
+                : faults.stream().map(this::parseFault).toList();
         Drill drill = new Drill(
                 client,
-                new DrillSettings(
-                        faults.isEmpty()
-                                ? DEFAULT_FAULTS
-                                : faults.stream().map(this::parseFault).toList(),
-                        Optional.ofNullable(shard),
-                        hangFor,
-                        Optional.ofNullable(bound),
-                        settle),
-                login.access());
+                login.access(),
+                chosen,
+                shard == null ? "" : shard,
+                hangFor,
+                Optional.ofNullable(bound),
+                settle);
         drill.check();
         printPlan(drill);
         if (!dryRun) {

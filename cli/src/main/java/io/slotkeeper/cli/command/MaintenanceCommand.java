@@ -1,8 +1,8 @@
 package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
-import io.slotkeeper.admin.RestPaths;
 import io.slotkeeper.commandline.DurationConverter;
 import io.slotkeeper.commandline.Style;
 import java.time.Duration;
@@ -101,7 +101,7 @@ public abstract class MaintenanceCommand extends ClientCommand {
                     : Json.object()
                             .put("timeoutMillis", checkedMillis("--timeout", timeout))
                             .put("dryRun", dryRun);
-            post("/v1/nodes/" + RestPaths.segment(node) + "/drain", request, timeout);
+            post("/v1/nodes/" + CoordinatorClient.segment(node) + "/drain", request, timeout);
         }
     }
 
@@ -122,7 +122,7 @@ public abstract class MaintenanceCommand extends ClientCommand {
         @Override
         void run() {
             ObjectNode request = Json.object().put("dryRun", dryRun);
-            post("/v1/shards/" + RestPaths.segment(shard) + "/reassign", request, Duration.ZERO);
+            post("/v1/shards/" + CoordinatorClient.segment(shard) + "/reassign", request, Duration.ZERO);
         }
     }
 }

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.ProblemException;
-import io.slotkeeper.admin.RestPaths;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.DurationConverter;
 import io.slotkeeper.commandline.ExitCode;
@@ -57,7 +57,7 @@ public abstract class PromotionCommand extends ClientCommand {
 
     /** @param executionTimeout how long the coordinator may take to carry out the request */
     final String post(String shard, String kind, ObjectNode request, Duration executionTimeout) {
-        String path = "/v1/shards/" + RestPaths.segment(shard) + "/" + kind;
+        String path = "/v1/shards/" + CoordinatorClient.segment(shard) + "/" + kind;
         return client.post(path, request, executionTimeout.plus(ELECTION_ALLOWANCE));
     }
 

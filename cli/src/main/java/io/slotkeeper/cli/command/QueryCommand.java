@@ -1,8 +1,8 @@
 package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
-import io.slotkeeper.admin.RestPaths;
 import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.cli.stream.SlotMapFollower;
 import io.slotkeeper.commandline.Cell;
@@ -124,7 +124,7 @@ public abstract class QueryCommand extends ClientCommand {
             if (slot != null) {
                 show("/v1/slots/" + slot, this::printOne);
             } else if (key != null) {
-                show("/v1/keys/" + RestPaths.segment(key), this::printOne);
+                show("/v1/keys/" + CoordinatorClient.segment(key), this::printOne);
             } else {
                 print(this::slotMap, this::printMap);
             }

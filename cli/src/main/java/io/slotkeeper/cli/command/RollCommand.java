@@ -131,6 +131,7 @@ public final class RollCommand extends ClientCommand {
     @Override
     void run() {
         RollSettings settings = settings();
+
         Roll roll = send(() -> new Roll(client, settings, terminal));
         RollReport report = dryRun ? roll.dryRun() : roll.run(StopSignal.listen());
         if (output.json()) {

@@ -1,11 +1,9 @@
 package io.slotkeeper.cli.stream;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.slotkeeper.admin.ClientAccess;
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.admin.UnreachableErrors;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.client.Coordinators;
 import io.slotkeeper.client.SlotFrame;
 import io.slotkeeper.client.SlotStream;
@@ -31,42 +29,12 @@ public final class SlotMapFollower {
     private static final int CAPACITY = 1000;
 
     private static final long POLL_MILLIS = 500;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final CoordinatorClient client;
     private final Consumer<String> notices;
     private final List<Trouble> failures = new ArrayList<>();
     private long version;
     private boolean everConnected;
-
-    /** Queues the stream's callbacks in order, so that the calling thread runs them. */
-    private record QueueingListener(
-            BlockingQueue<Runnable> queue, SlotMapFollower follower, BiConsumer<JsonNode, String> frames)
-            implements SlotStream.Listener {
-        @Override
-        public void frame(SlotFrame frame) {
-            put(() -> follower.deliver(frame, frames));
-        }
-
-        @Override
-        public void connected(URI coordinator) {
-            put(() -> follower.everConnected = true);
-        }
-
-        @Override
-        public void trouble(Trouble trouble) {
-            put(() -> follower.handleFailure(trouble));
-        }
-
-        private void put(Runnable step) {
-            try {
-                queue.put(step);
-            } catch (InterruptedException e) {
-                // The stream was closed.
-                Thread.currentThread().interrupt();
-            }
-        }
-    }
 
     /**
      * Creates a follower without connecting.
@@ -89,13 +57,18 @@ public final class SlotMapFollower {
      *     not a coordinator
      */
     public void follow(BiConsumer<JsonNode, String> frames, BooleanSupplier stopped) {
-        BlockingQueue<Runnable> callbacks = new LinkedBlockingQueue<>(CAPACITY);
-        SlotStream stream = SlotStream.open(coordinators(), version, new QueueingListener(callbacks, this, frames));
+        BlockingQueue<Object> events = new LinkedBlockingQueue<>(CAPACITY);
+        SlotStream stream = SlotStream.open(coordinators(), version, new QueueingListener(events));
         try {
             while (!stopped.getAsBoolean()) {
-                Runnable step = callbacks.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
-                if (step != null) {
-                    step.run();
+                switch (events.poll(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                    case SlotFrame frame -> {
+                        version = frame.version();
+                        frames.accept(Json.parse(frame.text()), frame.text());
+                    }
+                    case Trouble trouble -> handleFailure(trouble);
+                    case URI _ -> everConnected = true;
+                    case null, default -> {}
                 }
             }
         } catch (InterruptedException e) {
@@ -106,20 +79,38 @@ public final class SlotMapFollower {
         }
     }
 
+    /** Queues the stream's events in order, so that the calling thread handles them. */
+    private record QueueingListener(BlockingQueue<Object> queue) implements SlotStream.Listener {
+        @Override
+        public void frame(SlotFrame frame) {
+            put(frame);
+        }
+
+        @Override
+        public void connected(URI coordinator) {
+            put(coordinator);
+        }
+
+        @Override
+        public void trouble(Trouble trouble) {
+            put(trouble);
+        }
+
+        private void put(Object event) {
+            try {
+                queue.put(event);
+            } catch (InterruptedException e) {
+                // The stream was closed.
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
     private Coordinators coordinators() {
         ClientAccess access = client.access();
         Coordinators named = Coordinators.at(client.coordinators());
         Coordinators known = access.token().map(named::withToken).orElse(named);
         return access.trust().map(known::withTrust).orElse(known);
-    }
-
-    private void deliver(SlotFrame frame, BiConsumer<JsonNode, String> frames) {
-        version = frame.version();
-        try {
-            frames.accept(JSON.readTree(frame.text()), frame.text());
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the client library delivered a frame that is not valid JSON", e);
-        }
     }
 
     private void handleFailure(Trouble trouble) {
@@ -137,7 +128,7 @@ public final class SlotMapFollower {
             case UNREACHABLE -> failures.add(trouble);
         }
         if (!everConnected && failures.size() >= client.coordinators().size()) {
-            throw UnreachableErrors.noCoordinator(failures.stream()
+            throw CoordinatorClient.noCoordinator(failures.stream()
                     .map(failure -> failure.coordinator() + " (" + failure.text() + ")")
                     .toList());
         }

@@ -1,11 +1,10 @@
 package io.slotkeeper.k8s.coordinators;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.k8s.api.MigrationSpec;
@@ -26,11 +25,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Implements {@link CoordinatorApi} with the REST API that docs/protocol.md describes. */
 public final class RestCoordinators implements CoordinatorApi {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int SWITCHOVER_TIMEOUT_MILLIS = 2000;
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration GROUP_CHANGE_TIMEOUT = Duration.ofSeconds(45);
@@ -68,18 +67,21 @@ public final class RestCoordinators implements CoordinatorApi {
         while (!remaining.isEmpty()) {
             String id = remaining.remove();
             try {
-                JsonNode status = statusOf(id);
+                JsonNode status = byId.get(id).read("/v1/status");
+                // The IP address of a dead pod may have been reused by a coordinator of another cluster, which allows
+                // anonymous reads.
+                if (!status.path("id").asText().equals(id)) {
+                    throw CommandFailure.failed("a different coordinator answers at the address of " + id);
+                }
                 Optional<String> leader = text(status, "leader");
-                CoordinatorsView view = parse(
-                        leader.filter(id::equals),
-                        status,
-                        JSON.readTree(byId.get(id).get("/v1/operations")));
+                CoordinatorsView view =
+                        parse(leader.filter(id::equals), status, byId.get(id).read("/v1/operations"));
                 if (view.leader().isPresent()) {
                     return view;
                 }
                 followerView = followerView.or(() -> Optional.of(view));
                 leader.filter(remaining::remove).ifPresent(remaining::addFirst);
-            } catch (JsonProcessingException | CommandFailure | CoordinatorsException e) {
+            } catch (CommandFailure e) {
                 failures.add(e.getMessage());
             }
         }
@@ -87,40 +89,25 @@ public final class RestCoordinators implements CoordinatorApi {
                 () -> new CoordinatorsException(CoordinatorsException.UNREACHABLE, failures.get(0), null));
     }
 
-    /**
-     * Fetches the status and verifies the coordinator ID. The IP address of a dead pod may have been reused by a
-     * coordinator of another cluster, which allows anonymous reads.
-     */
-    private JsonNode statusOf(String id) throws JsonProcessingException {
-        JsonNode status = JSON.readTree(byId.get(id).get("/v1/status"));
-        if (!status.path("id").asText().equals(id)) {
-            throw new CoordinatorsException(
-                    CoordinatorsException.UNREACHABLE, "a different coordinator answers at the address of " + id, null);
-        }
-        return status;
-    }
-
     @Override
     public void switchover(String shard) {
-        post(
-                "/v1/shards/" + shard + "/switchover",
-                JSON.createObjectNode().put("timeoutMillis", SWITCHOVER_TIMEOUT_MILLIS));
+        switchover(shard, null);
     }
 
     @Override
     public void switchover(String shard, String to) {
-        ObjectNode body = JSON.createObjectNode().put("timeoutMillis", SWITCHOVER_TIMEOUT_MILLIS);
+        ObjectNode body = Json.object().put("timeoutMillis", SWITCHOVER_TIMEOUT_MILLIS);
         post("/v1/shards/" + shard + "/switchover", body.put("to", to));
     }
 
     @Override
     public void undrain(String agent) {
-        post("/v1/nodes/" + agent + "/drain", JSON.createObjectNode().put("undo", true));
+        post("/v1/nodes/" + agent + "/drain", Json.object().put("undo", true));
     }
 
     @Override
     public void startOperation(String kind, String shard, List<String> nodes, MigrationSpec migration) {
-        ObjectNode body = JSON.createObjectNode()
+        ObjectNode body = Json.object()
                 .put("kind", kind)
                 .put("keysPerSecond", migration.keysPerSecond())
                 .put("bigKeys", migration.bigKeys().name().toLowerCase(Locale.ROOT))
@@ -136,47 +123,39 @@ public final class RestCoordinators implements CoordinatorApi {
 
     @Override
     public void declareUser(String name, String rules) {
-        declare(JSON.createObjectNode().put("user", name).put("rules", rules));
+        declare(Json.object().put("user", name).put("rules", rules));
     }
 
     @Override
     public void removeUser(String name) {
-        declare(JSON.createObjectNode().put("user", name).put("remove", true));
+        declare(Json.object().put("user", name).put("remove", true));
     }
 
     @Override
     public void declareSetting(String name, String value) {
-        declare(JSON.createObjectNode().put("setting", name).put("value", value));
+        declare(Json.object().put("setting", name).put("value", value));
     }
 
     @Override
     public void resetSetting(String name) {
-        declare(JSON.createObjectNode().put("setting", name).put("remove", true));
+        declare(Json.object().put("setting", name).put("remove", true));
     }
 
     @Override
     public List<GroupMember> group(Optional<String> leader) {
-        String body = call(() -> leader.map(byId::get).orElse(client).get("/v1/coordinators"));
-        try {
-            List<GroupMember> members = new ArrayList<>();
-            for (JsonNode each : JSON.readTree(body).path("coordinators")) {
-                members.add(new GroupMember(
+        JsonNode answer = call(() -> leader.map(byId::get).orElse(client).read("/v1/coordinators"));
+        return list(
+                answer,
+                "coordinators",
+                each -> new GroupMember(
                         each.path("id").asText(),
                         each.path("address").asText(),
                         each.path("votes").asBoolean()));
-            }
-            return members;
-        } catch (JsonProcessingException e) {
-            throw new CoordinatorsException(CoordinatorsException.UNREACHABLE, e.getMessage(), e);
-        }
     }
 
     @Override
     public void addCoordinator(GroupMember member) {
-        String body = JSON.createObjectNode()
-                .put("id", member.id())
-                .put("address", member.address())
-                .toString();
+        ObjectNode body = Json.object().put("id", member.id()).put("address", member.address());
         call(() -> client.post("/v1/coordinators", body, GROUP_CHANGE_TIMEOUT));
     }
 
@@ -187,7 +166,7 @@ public final class RestCoordinators implements CoordinatorApi {
 
     @Override
     public void removeGroup(String name) {
-        post("/v1/release", JSON.createObjectNode().put("group", name));
+        post("/v1/release", Json.object().put("group", name));
     }
 
     private void declare(ObjectNode body) {
@@ -196,26 +175,18 @@ public final class RestCoordinators implements CoordinatorApi {
     }
 
     private void post(String path, ObjectNode body) {
-        call(() -> client.post(path, body.toString(), RESPONSE_TIMEOUT));
+        call(() -> client.post(path, body, RESPONSE_TIMEOUT));
     }
 
-    private static String call(Supplier<String> request) {
+    private static <T> T call(Supplier<T> request) {
         try {
             return request.get();
         } catch (ProblemException e) {
-            throw new CoordinatorsException(code(e), e.getMessage(), e);
+            // A response without a code did not come from a coordinator, so no coordinator was reached.
+            throw new CoordinatorsException(
+                    e.code().isEmpty() ? CoordinatorsException.UNREACHABLE : e.code(), e.getMessage(), e);
         } catch (CommandFailure e) {
             throw new CoordinatorsException(CoordinatorsException.UNREACHABLE, e.getMessage(), e);
-        }
-    }
-
-    /** Returns the stable reason code of a refusal. */
-    private static String code(ProblemException refusal) {
-        try {
-            return JSON.readTree(refusal.body()).path("code").asText(CoordinatorsException.UNREACHABLE);
-        } catch (JsonProcessingException e) {
-            // The response did not come from a coordinator, so no coordinator was reached.
-            return CoordinatorsException.UNREACHABLE;
         }
     }
 
@@ -236,20 +207,18 @@ public final class RestCoordinators implements CoordinatorApi {
 
     private CoordinatorsView parse(Optional<String> leader, JsonNode status, JsonNode all) {
         group.ifPresent(names -> keepOnly(names, (ObjectNode) status, all));
-        List<Shard> shards = new ArrayList<>();
-        status.path("shards").forEach(each -> shards.add(shard(each)));
-        List<Node> nodes = new ArrayList<>();
-        status.path("nodes").forEach(each -> nodes.add(node(each)));
-        List<Operation> operations = new ArrayList<>();
-        all.path("operations").forEach(each -> operations.add(operation(each)));
         return new CoordinatorsView(
                 leader,
                 status.path("version").asLong(),
                 status.path("ready").asBoolean(),
                 status.path("text").asText(),
-                shards,
-                nodes,
-                operations);
+                list(status, "shards", RestCoordinators::shard),
+                list(status, "nodes", RestCoordinators::node),
+                list(all, "operations", RestCoordinators::operation));
+    }
+
+    private static <T> List<T> list(JsonNode json, String field, Function<JsonNode, T> parser) {
+        return json.path(field).valueStream().map(parser).toList();
     }
 
     private static Operation operation(JsonNode json) {
@@ -267,13 +236,11 @@ public final class RestCoordinators implements CoordinatorApi {
     }
 
     private static Shard shard(JsonNode json) {
-        List<ShardFinding> findings = new ArrayList<>();
-        for (JsonNode finding : json.path("findings")) {
-            String code = finding.path("code").asText();
-            if (!code.equals(BOOT_GUARD_MISSING)) {
-                findings.add(new ShardFinding(code, finding.path("text").asText()));
-            }
-        }
+        List<ShardFinding> findings = Json.elements(json.path("findings"))
+                .map(each -> new ShardFinding(
+                        each.path("code").asText(), each.path("text").asText()))
+                .filter(finding -> !finding.code().equals(BOOT_GUARD_MISSING))
+                .toList();
         return new Shard(
                 json.path("id").asText(),
                 json.path("state").asText(),

@@ -8,13 +8,18 @@ import io.slotkeeper.net.UnderscoreTrust;
 import io.slotkeeper.net.UrlAuthority;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,10 +49,11 @@ public final class CoordinatorClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration BODY_GRACE = Duration.ofSeconds(2);
-    private static final int UNAVAILABLE = 503;
-    private static final String AUTHORIZATION = "Authorization";
 
     private static final String LEADER_HEADER = "Slotkeeper-Leader";
+
+    /** The JDK's message for a connection that was closed without a response. */
+    private static final String NO_HTTP = "header parser received no bytes";
 
     private final List<URI> coordinators;
     private final ClientAccess access;
@@ -102,10 +108,6 @@ public final class CoordinatorClient {
         return new ClientAccess(access.token(), trust(coordinators, access));
     }
 
-    private Optional<String> authorization() {
-        return access.token().map(token -> "Bearer " + token);
-    }
-
     /**
      * Sends a GET request and returns the response body.
      *
@@ -152,21 +154,24 @@ public final class CoordinatorClient {
         List<String> failures = new ArrayList<>();
         Optional<ProblemException> unavailable = Optional.empty();
         Optional<Supplier<String>> leaderless = Optional.empty();
-        for (URI coordinator : reachableFirst()) {
+        List<URI> reachableFirst = new ArrayList<>(coordinators);
+        reachableFirst.sort(Comparator.comparing(Set.copyOf(unreachable)::contains));
+        for (URI coordinator : reachableFirst) {
             try {
                 HttpResponse<String> response = sendTo(coordinator, call);
-                if (!call.isRetryable() || !isLeaderless(response) || response.statusCode() == UNAVAILABLE) {
+                boolean hasLeader = !response.headers().allValues(LEADER_HEADER).contains("none");
+                if (!call.isRetryable() || hasLeader || response.statusCode() == HttpURLConnection.HTTP_UNAVAILABLE) {
                     return body(coordinator, response);
                 }
                 leaderless = leaderless.or(() -> Optional.of(() -> body(coordinator, response)));
             } catch (ProblemException e) {
                 // A 503 means that this coordinator has no leader and did nothing. Another one may reach the leader.
-                if (e.status() != UNAVAILABLE) {
+                if (e.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
                     throw e;
                 }
                 unavailable = Optional.of(e);
             } catch (IOException e) {
-                failures.add(coordinator + " (" + UnreachableErrors.reason(e) + ")");
+                failures.add(coordinator + " (" + reason(e) + ")");
             }
         }
         if (leaderless.isPresent()) {
@@ -175,11 +180,7 @@ public final class CoordinatorClient {
         if (unavailable.isPresent()) {
             throw unavailable.get();
         }
-        throw UnreachableErrors.noCoordinator(failures);
-    }
-
-    private static boolean isLeaderless(HttpResponse<String> response) {
-        return response.headers().allValues(LEADER_HEADER).contains("none");
+        throw noCoordinator(failures);
     }
 
     private static String body(URI coordinator, HttpResponse<String> response) {
@@ -187,24 +188,6 @@ public final class CoordinatorClient {
             return response.body();
         }
         throw ProblemException.of(coordinator, response.statusCode(), response.body());
-    }
-
-    private List<URI> reachableFirst() {
-        Set<URI> failed = Set.copyOf(unreachable);
-        return coordinators.stream()
-                .sorted(Comparator.comparing(failed::contains))
-                .toList();
-    }
-
-    private HttpResponse<String> exchange(URI coordinator, Call call) throws IOException, InterruptedException {
-        try {
-            var response = fetch(call.to(coordinator, authorization()), call.timeout());
-            unreachable.remove(coordinator);
-            return response;
-        } catch (IOException e) {
-            unreachable.add(coordinator);
-            throw e;
-        }
     }
 
     /** Applies the timeout to the whole response. The HTTP client's own timeout covers only the headers. */
@@ -225,17 +208,20 @@ public final class CoordinatorClient {
     /** Sends the call to one coordinator. Throws {@code IOException} only if the call is safe to retry on another. */
     private HttpResponse<String> sendTo(URI coordinator, Call call) throws IOException {
         try {
-            return exchange(coordinator, call);
-        } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException e) {
-            throw e;
+            HttpResponse<String> response = fetch(request(coordinator, call), call.timeout());
+            unreachable.remove(coordinator);
+            return response;
         } catch (IOException e) {
-            if (call.isRetryable()) {
+            unreachable.add(coordinator);
+            boolean notSent = e instanceof ConnectException
+                    || e instanceof HttpConnectTimeoutException
+                    || e instanceof SSLHandshakeException;
+            if (notSent || call.isRetryable()) {
                 throw e;
             }
             throw new CommandFailure(
                     ExitCode.OUTCOME_UNKNOWN,
-                    "The request was sent to " + coordinator + ", but no response arrived ("
-                            + UnreachableErrors.reason(e)
+                    "The request was sent to " + coordinator + ", but no response arrived (" + reason(e)
                             + "). It may have been carried out; check `slotkeeper history` before retrying.",
                     e);
         } catch (InterruptedException e) {
@@ -244,24 +230,56 @@ public final class CoordinatorClient {
         }
     }
 
+    private HttpRequest request(URI coordinator, Call call) throws ConnectException {
+        URI url = UrlAuthority.connectable(URI.create(coordinator.toString().replaceFirst("/$", "") + call.path()));
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(url).timeout(call.timeout()).header("Accept", "application/json");
+        access.token().ifPresent(token -> request.header("Authorization", "Bearer " + token));
+        switch (call.method()) {
+            case "POST" ->
+                request.header("Content-Type", "application/json").POST(BodyPublishers.ofString(call.body()));
+            case "DELETE" -> request.DELETE();
+            default -> request.GET();
+        }
+        return request.build();
+    }
+
+    /** Escapes one path segment. */
+    public static String segment(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Returns the error for unreachable coordinators, given each one's URL and reason. */
+    public static CommandFailure noCoordinator(List<String> failures) {
+        return new CommandFailure(
+                ExitCode.UNREACHABLE,
+                "No coordinator can be reached: " + String.join(", ", failures)
+                        + ". Start one, or specify the right address with --coordinator http://HOST:PORT.");
+    }
+
+    private static String reason(Throwable failure) {
+        if (failure instanceof HttpTimeoutException) {
+            return "timed out";
+        }
+        if (failure instanceof SSLHandshakeException) {
+            return "TLS handshake failed: " + failure.getMessage() + "; specify its CA with --api-ca-file";
+        }
+        if (failure.getCause() instanceof UnresolvedAddressException) {
+            return "unknown host";
+        }
+        if (failure instanceof ConnectException) {
+            String text = failure.getMessage();
+            return text == null ? "connection refused" : text;
+        }
+        if (failure.getMessage() != null && failure.getMessage().contains(NO_HTTP)) {
+            return "no HTTP response; if it uses TLS, use https://";
+        }
+        return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
+    }
+
     private record Call(String method, String path, String body, Duration timeout) {
         boolean isRetryable() {
             return method.equals("GET");
-        }
-
-        HttpRequest to(URI coordinator, Optional<String> authorization) throws ConnectException {
-            URI url = UrlAuthority.connectable(RestPaths.resolve(coordinator, path));
-            HttpRequest.Builder request =
-                    HttpRequest.newBuilder(url).timeout(timeout).header("Accept", "application/json");
-            authorization.ifPresent(token -> request.header(AUTHORIZATION, token));
-            if (method.equals("DELETE")) {
-                return request.DELETE().build();
-            }
-            return isRetryable()
-                    ? request.GET().build()
-                    : request.header("Content-Type", "application/json")
-                            .POST(HttpRequest.BodyPublishers.ofString(body))
-                            .build();
         }
     }
 }

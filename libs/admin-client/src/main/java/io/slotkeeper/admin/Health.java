@@ -19,7 +19,7 @@ public final class Health {
             return Optional.of("the coordinators have no leader");
         }
         if (!status.path("ready").asBoolean()) {
-            boolean groups = Json.text(status.path("mode")).equals("standalone");
+            boolean groups = Json.isStandalone(status);
             return Optional.of((groups ? "the groups are " : "the cluster is ") + Json.text(status.path("phase")) + ": "
                     + Json.text(status.path("text")));
         }
@@ -49,8 +49,7 @@ public final class Health {
     }
 
     private static Optional<String> shardProblem(JsonNode shard) {
-        String name = (Json.text(shard.path("mode")).equals("standalone") ? "group " : "shard ")
-                + Json.text(shard.path("id"));
+        String name = (Json.isStandalone(shard) ? "group " : "shard ") + Json.text(shard.path("id"));
         if (!Json.text(shard.path("state")).equals("active")) {
             return Optional.of(name + " is " + Json.text(shard.path("state")));
         }

@@ -6,10 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Helpers for the coordinator's JSON responses. Missing fields read as empty, because an older coordinator may not send
@@ -63,7 +61,7 @@ public final class Json {
 
     /** Returns the elements of an array; empty if the array is missing. */
     public static Stream<JsonNode> elements(JsonNode array) {
-        return StreamSupport.stream(array.spliterator(), false);
+        return array.valueStream();
     }
 
     /**
@@ -87,13 +85,12 @@ public final class Json {
 
     /** Formats slot ranges as {@code 0-5460 7000}. */
     public static String slots(JsonNode ranges) {
-        List<String> parts = new ArrayList<>();
-        elements(ranges).forEach(range -> {
-            String first = range.path(0).asText();
-            String last = range.path(1).asText();
-            parts.add(first.equals(last) ? first : first + "-" + last);
-        });
-        return String.join(" ", parts);
+        return elements(ranges)
+                .map(range -> range.path(0).asText()
+                        + (range.path(0).equals(range.path(1))
+                                ? ""
+                                : "-" + range.path(1).asText()))
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns the number of slots in the ranges. */

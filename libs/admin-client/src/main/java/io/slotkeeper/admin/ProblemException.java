@@ -1,8 +1,6 @@
 package io.slotkeeper.admin;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
@@ -41,9 +39,8 @@ public final class ProblemException extends CommandFailure {
 
     private static JsonNode parse(String body) {
         try {
-            JsonNode node = new ObjectMapper().readTree(body);
-            return node == null ? MissingNode.getInstance() : node;
-        } catch (JsonProcessingException e) {
+            return Json.parse(body);
+        } catch (CommandFailure e) {
             // This is not a problem document, so the server is not a coordinator. The caller reports that.
             return MissingNode.getInstance();
         }

@@ -3,11 +3,11 @@ package io.slotkeeper.procedures.drill;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.procedures.redis.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The current layout of the shard under a drill.
@@ -40,22 +40,19 @@ record DrillTarget(
         JsonNode shard = Json.elements(status.path("shards"))
                 .filter(each -> shardId.isEmpty() || Json.text(each.path("id")).equals(shardId))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure(
-                        ExitCode.FAILED,
-                        "There is no shard '" + shardId + "'. The shards are "
-                                + Json.elements(status.path("shards"))
-                                        .map(each -> Json.text(each.path("id")))
-                                        .collect(Collectors.joining(", "))
-                                + "."));
+                .orElseThrow(() -> CommandFailure.failed("There is no shard '" + shardId + "'. The shards are "
+                        + Json.elements(status.path("shards"))
+                                .map(each -> Json.text(each.path("id")))
+                                .collect(Collectors.joining(", "))
+                        + "."));
         String id = Json.text(shard.path("id"));
         JsonNode replica = Json.elements(shard.path("replicas"))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure(
-                        ExitCode.FAILED,
+                .orElseThrow(() -> CommandFailure.failed(
                         "Shard " + id + " has no replica to fail over to. Choose another shard with --shard."));
         List<NodeAddress> nodes = new ArrayList<>(List.of(NodeAddress.of(shard.path("primary"))));
         Json.elements(shard.path("replicas")).forEach(node -> nodes.add(NodeAddress.of(node)));
-        boolean standalone = Json.text(shard.path("mode")).equals("standalone");
+        boolean standalone = Json.isStandalone(shard);
         return new DrillTarget(
                 id,
                 NodeAddress.of(shard.path("primary")),
@@ -70,7 +67,17 @@ record DrillTarget(
     String keyspace() {
         return standalone
                 ? "database 0 of group " + shard
-                : "slots " + slots.get(0) + " to " + slots.get(slots.size() - 1) + " of shard " + shard;
+                : "slots " + slots.getFirst() + " to " + slots.getLast() + " of shard " + shard;
+    }
+
+    /** Names what a fault hits. */
+    String victimOf(DrilledFault fault) {
+        return switch (fault.role()) {
+            case PRIMARY -> shard + " " + primaryAgent;
+            case REPLICA -> shard + " " + replicaAgent;
+            case SHARD -> shard;
+            case LEADER -> "leader";
+        };
     }
 
     private static String agentOf(JsonNode status, JsonNode node) {
@@ -84,7 +91,7 @@ record DrillTarget(
     /** Returns the first few slots of the shard's ranges. */
     private static List<Integer> slots(JsonNode ranges) {
         return Json.elements(ranges)
-                .flatMap(range -> java.util.stream.IntStream.rangeClosed(
+                .flatMap(range -> IntStream.rangeClosed(
                                 range.path(0).asInt(), range.path(1).asInt())
                         .boxed())
                 .limit(SLOT_COUNT)

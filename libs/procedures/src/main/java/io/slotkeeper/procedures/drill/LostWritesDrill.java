@@ -3,7 +3,7 @@ package io.slotkeeper.procedures.drill;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
-import io.slotkeeper.admin.RestPaths;
+import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.procedures.redis.NodeAddress;
 import io.slotkeeper.procedures.redis.RedisCallException;
@@ -47,7 +47,7 @@ final class LostWritesDrill {
     void lose(RedisSession redis, DrillLoad load) {
         onReplicas(redis, "CLIENT", "PAUSE", Long.toString(REPLICA_PAUSE.toMillis()), "WRITE");
         load.awaitWrites(load.acks().size() + UNREPLICATED_WRITES, REPLICA_PAUSE);
-        client.post("/v1/shards/" + RestPaths.segment(target.shard()) + "/failover", "{}", TIMEOUT);
+        client.post("/v1/shards/" + CoordinatorClient.segment(target.shard()) + "/failover", "{}", TIMEOUT);
         onReplicas(redis, "CLIENT", "UNPAUSE");
     }
 
@@ -56,7 +56,7 @@ final class LostWritesDrill {
             try {
                 redis.call(replica, command);
             } catch (RedisCallException e) {
-                throw DrillCluster.refused(
+                throw CommandFailure.failed(
                         "Replica " + replica + " refused " + String.join(" ", command) + " (" + e.getMessage() + ").");
             }
         }
@@ -78,7 +78,7 @@ final class LostWritesDrill {
                                 .execute(reapplier.plan())
                                 .steps(ApplyPlan.Action.OVERWRITE)
                                 .size()
-                        + ", as by `slotkeeper lost-writes apply " + record.id() + " --overwrite '" + DrillRun.PREFIX
+                        + ", as by `slotkeeper lost-writes apply " + record.id() + " --overwrite '" + DrillLoad.PREFIX
                         + "*'`. See `slotkeeper lost-writes show " + record.id() + "`.");
             }
             if (record.units(key -> !isOwn(key)).isEmpty()) {
@@ -88,7 +88,7 @@ final class LostWritesDrill {
                         + record.id() + "`.");
             }
         } catch (IOException e) {
-            throw DrillCluster.refused("The lost writes could not be restored: " + e.getMessage() + ".");
+            throw CommandFailure.failed("The lost writes could not be restored: " + e.getMessage() + ".");
         }
     }
 
@@ -103,12 +103,12 @@ final class LostWritesDrill {
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
-        throw DrillCluster.refused("The former primary's agent reported no lost writes within " + TIMEOUT.toSeconds()
+        throw CommandFailure.failed("The former primary's agent reported no lost writes within " + TIMEOUT.toSeconds()
                 + " s. See `slotkeeper history`.");
     }
 
     private Stream<JsonNode> records() {
-        return Json.elements(Json.parse(client.get(LostWritesRecord.PATH)).path("records"))
+        return Json.elements(client.read(LostWritesRecord.PATH).path("records"))
                 .filter(record -> Json.text(record.path("shard")).equals(target.shard()));
     }
 
@@ -117,6 +117,6 @@ final class LostWritesDrill {
     }
 
     private static boolean isOwn(DatabaseKey key) {
-        return new String(key.bytes(), StandardCharsets.ISO_8859_1).startsWith(DrillRun.PREFIX);
+        return new String(key.bytes(), StandardCharsets.ISO_8859_1).startsWith(DrillLoad.PREFIX);
     }
 }

@@ -19,10 +19,6 @@ public record NodeAddress(String host, int port) {
         return new NodeAddress(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
     }
 
-    String uri() {
-        return "redis://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
-    }
-
     @Override
     public String toString() {
         return host + ":" + port;

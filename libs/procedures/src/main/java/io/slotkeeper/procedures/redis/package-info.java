@@ -1,2 +1,2 @@
-/** Request/response access to Redis for commands, through the Vert.x Redis Client. */
+/** Request/response access to Redis for commands, with one blocking connection per node. */
 package io.slotkeeper.procedures.redis;

@@ -45,8 +45,7 @@ final class Resumption {
                 return earlier;
             }
             if (earlier.doneCount() > 0) {
-                throw new CommandFailure(
-                        ExitCode.FAILED,
+                throw CommandFailure.failed(
                         "A roll" + (same ? "" : " with another command or selection") + " stopped at "
                                 + earlier.savedAt().truncatedTo(ChronoUnit.SECONDS) + ", with " + earlier.doneCount()
                                 + " of its nodes done. Add --resume to skip them, or --start-over to restart them"
@@ -57,8 +56,7 @@ final class Resumption {
     }
 
     private static RollProgress resume(RollSettings settings, Optional<RollProgress> saved) {
-        RollProgress earlier = saved.orElseThrow(() -> new CommandFailure(
-                ExitCode.FAILED,
+        RollProgress earlier = saved.orElseThrow(() -> CommandFailure.failed(
                 "There is no roll to resume. Resume as the user and on the machine that started it, or name its"
                         + " --state-file."));
         if (!settings.selection().equals(Selection.ALL) && !settings.selection().equals(earlier.selection())) {

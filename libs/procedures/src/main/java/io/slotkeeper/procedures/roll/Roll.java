@@ -3,12 +3,12 @@ package io.slotkeeper.procedures.roll;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.StopSignal;
 import io.slotkeeper.commandline.Terminal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,6 +28,8 @@ public final class Roll {
     private final RollCluster cluster;
     private final StateFile stateFile;
     private final List<String> warnings = new ArrayList<>();
+    private final StopSignal signal = new StopSignal();
+    private RollProgress progress;
     private boolean engineChangeConfirmed;
 
     /**
@@ -39,7 +41,8 @@ public final class Roll {
         settings.command().ifPresent(CommandTemplate::check);
         this.settings = settings;
         this.terminal = terminal;
-        this.cluster = new RollCluster(client);
+
+        this.cluster = new RollCluster(client, new Poller(signal, POLL_INTERVAL));
         this.stateFile = StateFile.of(settings, cluster.latest().clusterId());
     }
 
@@ -49,8 +52,7 @@ public final class Roll {
      * @throws CommandFailure if the saved roll conflicts with the settings
      */
     public RollReport dryRun() {
-        RollContext roll = context(new StopSignal());
-        return report(roll, () -> check(roll));
+        return report(this::check);
     }
 
     /**
@@ -58,75 +60,67 @@ public final class Roll {
      *
      * @throws CommandFailure if the saved roll conflicts with the settings, or is running
      */
-    public RollReport run(StopSignal signal) {
+    public RollReport run(StopSignal stop) {
+        var _ = stop.received().thenAccept(signal::stop);
         if (Json.text(cluster.latest().json().path("access")).equals("read")) {
-            throw new CommandFailure(ExitCode.FAILED, "A roll needs an admin token. Name one with --api-token-file.");
+            throw CommandFailure.failed("A roll needs an admin token. Name one with --api-token-file.");
         }
-        return stateFile.locked(() -> {
-            RollContext roll = context(signal);
-            return report(roll, () -> {
-                awaitEarlierCommand(roll);
-                check(roll);
-                runSteps(roll);
-            });
-        });
+        return stateFile.locked(() -> report(() -> {
+            awaitEarlierCommand();
+            check();
+            runSteps();
+        }));
     }
 
-    private RollContext context(StopSignal signal) {
-        RollProgress progress =
-                Resumption.decide(settings, cluster.latest().clusterId(), stateFile.read(), Instant.now());
+    /** Starts or resumes a roll, and reports its state after the action. */
+    private RollReport report(Runnable action) {
+        progress = Resumption.decide(settings, cluster.latest().clusterId(), stateFile.read(), Instant.now());
         if (progress.doneCount() > 0) {
             terminal.message("Resuming the roll, with " + progress.doneCount() + " of its nodes done.");
         }
-        Poller poller = new Poller(signal, POLL_INTERVAL);
-        HealthGate health = new HealthGate(cluster, poller, progress.selection());
-        return new RollContext(settings, cluster, health, poller, progress, stateFile, terminal);
-    }
-
-    private RollReport report(RollContext roll, Runnable action) {
-        Optional<CommandFailure> failure = Optional.empty();
         try {
             action.run();
+            return RollReport.of(cluster.latest(), progress, warnings, Optional.empty());
         } catch (CommandFailure e) {
-            failure = Optional.of(e);
+            return RollReport.of(cluster.latest(), progress, warnings, Optional.of(e));
         }
-        return new RollReport(cluster.latest(), roll.progress(), warnings, failure);
     }
 
     /** The command of a killed run could otherwise restart its node after this run has promoted it. */
-    private void awaitEarlierCommand(RollContext roll) {
-        roll.progress().process().filter(ShellCommand::isRunning).ifPresent(process -> {
+    private void awaitEarlierCommand() {
+        progress.process().filter(ShellCommand::isRunning).ifPresent(process -> {
             String name = "command of the previous run (process " + process.pid() + ")";
             terminal.message("Waiting for the " + name + ".");
-            roll.poller()
+            cluster.poller()
                     .await(
                             settings.timeouts().node(),
                             () -> Optional.of(name).filter(_ -> ShellCommand.isRunning(process)))
                     .ifPresent(running -> {
-                        throw new CommandFailure(
-                                ExitCode.FAILED, "The " + running + " is still running. Wait for it, or stop it.");
+                        throw CommandFailure.failed("The " + running + " is still running. Wait for it, or stop it.");
                     });
         });
     }
 
-    private void check(RollContext roll) {
+    private void check() {
         cluster.refresh();
-        warnings.addAll(preflight(roll));
+        warnings.addAll(preflight());
         warnings.forEach(warning -> terminal.message("Warning: " + warning));
-        List<RollNode> begun = Step.remaining(cluster.latest(), roll.progress()).stream()
-                .filter(step -> step.isBegun(roll.progress()))
+        List<RollNode> begun = Step.remaining(cluster.latest(), progress).stream()
+                .filter(step -> step.isBegun(progress))
                 .flatMap(step -> step.nodes().stream())
                 .toList();
-        roll.health().pass(min(FIRST_CHECK_TIMEOUT, settings.timeouts().settle()), begun);
+        Duration timeout =
+                Collections.min(List.of(FIRST_CHECK_TIMEOUT, settings.timeouts().settle()));
+        cluster.awaitHealthy(progress.selection(), timeout, begun);
     }
 
-    private List<String> preflight(RollContext roll) {
-        return new RollPreflight(cluster.latest(), roll.progress(), settings.allowDowntime()).check();
+    private List<String> preflight() {
+        return new RollPreflight(cluster.latest(), progress, settings.allowDowntime()).check();
     }
 
-    private void runSteps(RollContext roll) {
-        RollProgress progress = roll.progress();
-        roll.save();
+    private void runSteps() {
+
+        stateFile.write(progress);
         String place = "";
         try {
             for (List<Step> steps = Step.remaining(cluster.latest(), progress);
@@ -135,29 +129,29 @@ public final class Roll {
                 Step step = Step.next(steps, settings.parallel(), progress);
                 place = " at " + step.label();
                 // Nodes may have joined or left since the first check.
-                preflight(roll);
+                preflight();
                 confirmEngineChange(step);
                 int total = progress.doneCount()
                         + steps.stream().mapToInt(each -> each.nodes().size()).sum();
                 terminal.message("[" + (progress.doneCount() + 1) + "/" + total + "] Restarting " + step.label() + ".");
-                new StepRun(roll, step).run();
+                new StepRun(settings, cluster, progress, stateFile, terminal, step).run();
                 step.in(cluster.latest())
                         .nodes()
                         .forEach(node -> terminal.message(node.label() + " has restarted with version " + node.version()
                                 + " and " + node.condition() + "."));
                 place = " after " + step.label();
-                roll.health().pass(settings.timeouts().settle(), List.of());
+                cluster.awaitHealthy(progress.selection(), settings.timeouts().settle(), List.of());
             }
         } catch (CommandFailure e) {
             // Ctrl-C also reaches the command, whose failure may be noticed first.
-            StopSignal signal = roll.poller().signal();
+
             throw new CommandFailure(
                     signal.isStopped() ? signal.await() : e.exitCode(),
                     "Stopped" + place + ". " + e.getMessage() + " To continue, run the command again with --resume.",
                     e);
         }
         progress.finish();
-        roll.save();
+        stateFile.write(progress);
     }
 
     /** Until a primary is switched over, a replica can return to the former engine with a full sync. */
@@ -173,14 +167,10 @@ public final class Roll {
                 warnings.add(warning);
                 terminal.message("Warning: " + warning);
                 if (!settings.consent().getAsBoolean()) {
-                    throw new CommandFailure(ExitCode.FAILED, "The change of the engine was not confirmed.");
+                    throw CommandFailure.failed("The change of the engine was not confirmed.");
                 }
                 engineChangeConfirmed = true;
             }
         }
-    }
-
-    private static Duration min(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
     }
 }

@@ -3,6 +3,7 @@ package io.slotkeeper.procedures.roll;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.procedures.roll.CommandTemplate.Placeholder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,15 +32,16 @@ record RollPreflight(RollStatus status, RollProgress progress, boolean allowDown
 
     private void checkCluster() {
         if (!status.hasGroups() && !status.isManagedCluster()) {
-            throw refused("A roll needs a formed cluster that Slotkeeper manages. "
+            throw CommandFailure.failed("A roll needs a formed cluster that Slotkeeper manages. "
                     + Json.text(status.json().path("text")));
         }
         if (status.nodes().stream().noneMatch(progress.selection()::includes)) {
-            throw refused("No node is selected. Compare --shard, --group and --zone with `slotkeeper nodes`.");
+            throw CommandFailure.failed(
+                    "No node is selected. Compare --shard, --group and --zone with `slotkeeper nodes`.");
         }
         for (String shard : progress.selection().shards()) {
             if (status.nodes().stream().noneMatch(node -> node.shard().equals(shard))) {
-                throw refused("There is no " + status.nameOf(shard) + ". See `slotkeeper status`.");
+                throw CommandFailure.failed("There is no " + status.nameOf(shard) + ". See `slotkeeper status`.");
             }
         }
     }
@@ -59,8 +61,9 @@ record RollPreflight(RollStatus status, RollProgress progress, boolean allowDown
                 .toList();
         for (String shard : shards) {
             if (shards.indexOf(shard) != shards.lastIndexOf(shard)) {
-                throw refused("Host " + step.first().host() + " has several nodes of " + status.nameOf(shard)
-                        + ", which must not stop together. Restart one node at a time, without --per-host.");
+                throw CommandFailure.failed(
+                        "Host " + step.first().host() + " has several nodes of " + status.nameOf(shard)
+                                + ", which must not stop together. Restart one node at a time, without --per-host.");
             }
         }
     }
@@ -79,7 +82,7 @@ record RollPreflight(RollStatus status, RollProgress progress, boolean allowDown
                     + " or {name} to it, or add --per-host if it restarts all nodes of a host.";
             // A loopback address does not tell where a node runs.
             if (!LOOPBACK.contains(node.host())) {
-                throw refused(text);
+                throw CommandFailure.failed(text);
             }
             warnings.add(text);
         }
@@ -87,14 +90,15 @@ record RollPreflight(RollStatus status, RollProgress progress, boolean allowDown
 
     private void checkNode(RollNode node, List<String> warnings) {
         status.managementProblem(node).ifPresent(problem -> {
-            throw refused("A roll cannot restart " + node.label() + " safely, because " + problem
+            throw CommandFailure.failed("A roll cannot restart " + node.label() + " safely, because " + problem
                     + ". Adopt it, or select other nodes with --shard, --group or --zone.");
         });
         String shard = status.nameOf(node.shard());
         if (status.isIrreplaceable(node)) {
             if (!allowDowntime) {
-                throw refused("No replica can take over from " + node.label() + ", the primary of " + shard
-                        + ". Add a replica with a priority above 0, or accept the outage with --allow-downtime.");
+                throw CommandFailure.failed(
+                        "No replica can take over from " + node.label() + ", the primary of " + shard
+                                + ". Add a replica with a priority above 0, or accept the outage with --allow-downtime.");
             }
             warnings.add("No replica can take over " + shard + ". It is unavailable while " + node.label()
                     + " restarts, and loses the data that this node has not saved to disk.");
@@ -108,9 +112,5 @@ record RollPreflight(RollStatus status, RollProgress progress, boolean allowDown
                 .filter(placeholder -> !placeholder.isPlainFor(node))
                 .forEach(placeholder -> warnings.add(placeholder.variable() + " is not set for " + node.label()
                         + ", because a shell could misread its value."));
-    }
-
-    private static CommandFailure refused(String text) {
-        return new CommandFailure(ExitCode.FAILED, text);
     }
 }

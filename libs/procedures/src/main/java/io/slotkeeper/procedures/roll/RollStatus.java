@@ -22,7 +22,7 @@ record RollStatus(JsonNode json) {
     }
 
     boolean hasGroups() {
-        return Json.text(json.path("mode")).equals("standalone");
+        return Json.isStandalone(json);
     }
 
     /** Returns {@code shard s1} or {@code group jobs}. */
@@ -131,22 +131,20 @@ record RollStatus(JsonNode json) {
 
     /** Returns the first reason not to restart another node, as a clause. */
     Optional<String> problem() {
-        return firstOf(nodes().stream()
-                        .filter(RollNode::isDrained)
-                        .map(node -> node.label() + " is drained by another roll or by hand; wait for its restart,"
-                                + " or run `slotkeeper drain " + node.name() + " --undo`"))
-                .or(() -> Health.firstProblem(json))
-                .or(() -> firstOf(Json.elements(json.path("shards"))
-                        .filter(shard -> !Json.text(shard.path("refusal")).isEmpty())
-                        .map(shard -> nameOf(Json.text(shard.path("id"))) + ": " + Json.text(shard.path("refusal")))))
-                .or(() -> firstOf(nodes().stream().flatMap(node -> syncProblem(node).stream())))
-                .or(() -> firstOf(Json.elements(json.path("coordinators"))
-                        .filter(coordinator -> !coordinator.path("present").asBoolean())
-                        .map(coordinator -> "coordinator " + Json.text(coordinator.path("id")) + " is missing")));
-    }
-
-    private static Optional<String> firstOf(Stream<String> problems) {
-        return problems.findFirst();
+        Stream<String> drained = nodes().stream()
+                .filter(RollNode::isDrained)
+                .map(node -> node.label() + " is drained by another roll or by hand; wait for its restart,"
+                        + " or run `slotkeeper drain " + node.name() + " --undo`");
+        Stream<String> refusals = Json.elements(json.path("shards"))
+                .filter(shard -> !Json.text(shard.path("refusal")).isEmpty())
+                .map(shard -> nameOf(Json.text(shard.path("id"))) + ": " + Json.text(shard.path("refusal")));
+        Stream<String> outOfSync = nodes().stream().flatMap(node -> syncProblem(node).stream());
+        Stream<String> missing = Json.elements(json.path("coordinators"))
+                .filter(coordinator -> !coordinator.path("present").asBoolean())
+                .map(coordinator -> "coordinator " + Json.text(coordinator.path("id")) + " is missing");
+        return Stream.of(drained, Health.firstProblem(json).stream(), refusals, outOfSync, missing)
+                .flatMap(problems -> problems)
+                .findFirst();
     }
 
     private JsonNode shard(String id) {
@@ -159,21 +157,19 @@ record RollStatus(JsonNode json) {
     private RollStatus onlyShards(Predicate<String> kept) {
         // Readiness covers all shards. The refusal of each remaining shard replaces it.
         ObjectNode copy = json.<ObjectNode>deepCopy().put("ready", true);
-        retain(copy, "shards", shard -> kept.test(Json.text(shard.path("id"))));
-        retain(copy, "nodes", node -> kept.test(Json.text(node.path("shard"))));
-        retain(copy, "pauses", pause -> !pause.hasNonNull("shard") || kept.test(Json.text(pause.path("shard"))));
+        copy.withArrayProperty("shards").removeIf(shard -> !kept.test(Json.text(shard.path("id"))));
+        copy.withArrayProperty("nodes").removeIf(node -> !kept.test(Json.text(node.path("shard"))));
+        copy.withArrayProperty("pauses")
+                .removeIf(pause -> pause.hasNonNull("shard") && !kept.test(Json.text(pause.path("shard"))));
         return new RollStatus(copy);
     }
 
     private RollStatus withoutNode(RollNode absent) {
         RollStatus copy = new RollStatus(json.deepCopy());
-        retain((ObjectNode) copy.json, "nodes", node -> !new RollNode(node).id().equals(absent.id()));
+        copy.json
+                .withArrayProperty("nodes")
+                .removeIf(node -> new RollNode(node).id().equals(absent.id()));
         ((ObjectNode) copy.shard(absent.shard())).remove("findings");
         return copy;
-    }
-
-    private static void retain(ObjectNode parent, String array, Predicate<JsonNode> kept) {
-        List<JsonNode> elements = Json.elements(parent.path(array)).filter(kept).toList();
-        parent.putArray(array).addAll(elements);
     }
 }

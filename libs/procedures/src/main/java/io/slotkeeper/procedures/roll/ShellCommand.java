@@ -110,7 +110,7 @@ record ShellCommand(String text, Map<String, String> environment, Path outputFil
     }
 
     private static CommandFailure failure(String outcome) {
-        return new CommandFailure(ExitCode.FAILED, "The command " + outcome + ".");
+        return CommandFailure.failed("The command " + outcome + ".");
     }
 
     /** Omits the command and the environment, which may contain secrets. */

@@ -41,8 +41,7 @@ record StateFile(Path path, String clusterId) {
             try (FileChannel lock =
                     FileChannel.open(sibling(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 if (lock.tryLock() == null) {
-                    throw new CommandFailure(
-                            ExitCode.FAILED, "Another roll is running with " + path + ". Wait for it, or stop it.");
+                    throw CommandFailure.failed("Another roll is running with " + path + ". Wait for it, or stop it.");
                 }
                 return action.get();
             }
@@ -97,8 +96,7 @@ record StateFile(Path path, String clusterId) {
     }
 
     private CommandFailure foreign() {
-        return new CommandFailure(
-                ExitCode.FAILED,
+        return CommandFailure.failed(
                 path + " does not hold a roll of this cluster. Delete it, or name another --state-file.");
     }
 

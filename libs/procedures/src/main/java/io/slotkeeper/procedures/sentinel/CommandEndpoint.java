@@ -1,15 +1,12 @@
 package io.slotkeeper.procedures.sentinel;
 
-import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.procedures.redis.NodeAddress;
-import io.slotkeeper.resp.RespReader;
-import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.procedures.redis.RedisSession;
+import io.slotkeeper.resp.RespClient;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeAccess;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.util.Optional;
 
 /** A Sentinel or a server. Each command has its own connection, so a rollback never depends on an earlier one. */
 public record CommandEndpoint(NodeAddress address, NodeAccess access) {
@@ -25,38 +22,16 @@ public record CommandEndpoint(NodeAddress address, NodeAccess access) {
 
     /** Like {@link #ask(String...)}, for a command that may take long. */
     public ServerReply ask(int timeoutMillis, String... command) throws IOException {
-        try (Socket plain = new Socket()) {
-            plain.setSoTimeout(TIMEOUT_MILLIS);
-            plain.connect(new InetSocketAddress(address.host(), address.port()), TIMEOUT_MILLIS);
-            Socket socket = access.tls().isPresent()
-                    ? access.tls().get().getSocketFactory().createSocket(plain, address.host(), address.port(), true)
-                    : plain;
-            RespReader replies = new RespReader(new BufferedInputStream(socket.getInputStream()), address.toString());
-            RedisAccess login = access.login();
-            if (login.password().isPresent()) {
-                ServerReply reply = login.user().isPresent()
-                        ? exchange(
-                                socket,
-                                replies,
-                                "AUTH",
-                                login.user().get(),
-                                login.password().get())
-                        : exchange(socket, replies, "AUTH", login.password().get());
-                // Other errors mean that no password is needed, or recur in the command. They may quote the password.
-                if (reply.errorCode().equals("WRONGPASS")) {
-                    return reply;
-                }
+        try (RespClient client = RespClient.connect(address.host(), address.port(), TIMEOUT_MILLIS, access.tls())) {
+            Optional<ServerReply> refusal = RedisSession.logIn(client, access.login());
+            if (refusal.isPresent()) {
+                return refusal.get();
             }
             // The name is optional, so an ACL user may lack the permission.
-            exchange(socket, replies, "CLIENT", "SETNAME", CLIENT_NAME);
-            plain.setSoTimeout(timeoutMillis);
-            return exchange(socket, replies, command);
+            client.call("CLIENT", "SETNAME", CLIENT_NAME);
+            client.setReadTimeout(timeoutMillis);
+            return client.call(command);
         }
-    }
-
-    private static ServerReply exchange(Socket socket, RespReader replies, String... command) throws IOException {
-        socket.getOutputStream().write(new RespWriter().command(command).toArray());
-        return replies.read();
     }
 
     /** Returns whether a reply refuses the credentials. */

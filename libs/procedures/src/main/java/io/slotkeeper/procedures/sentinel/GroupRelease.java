@@ -2,7 +2,6 @@ package io.slotkeeper.procedures.sentinel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
@@ -50,7 +49,7 @@ public final class GroupRelease {
     public void run(Optional<String> name, OptionalInt quorum) {
         JsonNode status = coordinators.status();
         GroupStatus before = GroupApi.select(status, name, GroupStatus::isManaged);
-        String text = request(before);
+        String text = coordinators.request("release", Optional.of(before.name()), dryRun);
         Optional<GroupStatus> after = dryRun ? Optional.empty() : awaitObserved(before.name(), status);
         if (after.isEmpty()) {
             output.result(text, dryRun, Map.of("group", before.name()));
@@ -100,8 +99,7 @@ public final class GroupRelease {
             return;
         }
         GroupStatus after = awaitObserved(before.name(), status)
-                .orElseThrow(() -> new CommandFailure(
-                        ExitCode.FAILED,
+                .orElseThrow(() -> CommandFailure.failed(
                         "Without agents, the primary of group " + before.name() + " is unknown, so the Sentinels were"
                                 + " not changed. Find it with ROLE, and run SENTINEL MONITOR on each Sentinel."));
         handBack(after, sentinels, votes, settings, logins);
@@ -126,15 +124,9 @@ public final class GroupRelease {
         }
     }
 
-    private String request(GroupStatus group) {
-        return Json.text(coordinators
-                .request("release", Optional.of(group.name()), dryRun)
-                .path("text"));
-    }
-
     private String requestUnlessReleased(GroupStatus group) {
         try {
-            return request(group);
+            return coordinators.request("release", Optional.of(group.name()), dryRun);
         } catch (ProblemException e) {
             if (!GroupApi.isRefusal(e, RefusalCode.NOT_IN_CHARGE)) {
                 throw e;
@@ -158,10 +150,8 @@ public final class GroupRelease {
                 return group;
             }
             if (newVersions > 1 && group.filter(GroupStatus::isManaged).isPresent()) {
-                throw new CommandFailure(
-                        ExitCode.FAILED,
-                        "The release was aborted, and Slotkeeper still manages group " + name
-                                + ". See `slotkeeper history` for the reason.");
+                throw CommandFailure.failed("The release was aborted, and Slotkeeper still manages group " + name
+                        + ". See `slotkeeper history` for the reason.");
             }
         } while (deadline.awaitNextPoll());
         throw new CommandFailure(
@@ -183,8 +173,7 @@ public final class GroupRelease {
                         .map(sentinel -> new HandBack.Assignment(sentinel, quorum, settings))
                         .toList());
         if (!problems.isEmpty()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
+            throw CommandFailure.failed(
                     "Group " + group.name() + " is released, but the Sentinels may not be able to fail it over:\n  "
                             + String.join("\n  ", problems)
                             + "\nFix that and run this command again, or return with `slotkeeper adopt --sentinel`.");

@@ -25,7 +25,7 @@ record GroupStatus(
     /** Returns the groups in a response of {@code GET /v1/status}; empty for a cluster. */
     static List<GroupStatus> allOf(JsonNode status) {
         return Json.elements(status.path("shards"))
-                .filter(shard -> Json.text(shard.path("mode")).equals("standalone"))
+                .filter(shard -> Json.isStandalone(shard))
                 .map(shard -> of(shard, status))
                 .toList();
     }

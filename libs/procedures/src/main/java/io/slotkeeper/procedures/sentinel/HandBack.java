@@ -1,7 +1,6 @@
 package io.slotkeeper.procedures.sentinel;
 
 import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeAccess;
@@ -38,8 +37,7 @@ record HandBack(GroupStatus group, NodeAccess servers) {
         try {
             ServerReply reply = new CommandEndpoint(group.primary(), servers).ask("PING");
             if (CommandEndpoint.refusesLogin(reply)) {
-                throw new CommandFailure(
-                        ExitCode.FAILED,
+                throw CommandFailure.failed(
                         "The primary " + group.primary() + " refuses the login (" + reply.errorCode() + "). The"
                                 + " Sentinels need it if they get the group back, and do not reveal their auth-pass."
                                 + " Give it with --redis-password-file or " + RedisAccess.VARIABLE

@@ -6,6 +6,7 @@ import io.slotkeeper.procedures.redis.NodeAddress;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeAccess;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -27,7 +28,8 @@ final class Sentinel {
         ServerReply info = require("INFO", "server");
         if (!info.infoField("redis_mode").equals("sentinel")
                 && !info.infoField("server_mode").equals("sentinel")) {
-            throw failure(address() + " is not a Sentinel. Give the address of one, usually with port 26379.");
+            throw CommandFailure.failed(
+                    address() + " is not a Sentinel. Give the address of one, usually with port 26379.");
         }
         return info.infoField("run_id");
     }
@@ -120,14 +122,11 @@ final class Sentinel {
     private CommandFailure refusal(String[] command, ServerReply reply) {
         String error = CommandEndpoint.printable(reply.text()).replaceFirst("\\.$", "");
         if (CommandEndpoint.refusesLogin(reply)) {
-            return failure(this + " refuses the login: " + error + ". Give its password with --sentinel-password-file"
-                    + " or SLOTKEEPER_SENTINEL_PASSWORD, and an ACL user with --sentinel-user.");
+            return CommandFailure.failed(
+                    this + " refuses the login: " + error + ". Give its password with --sentinel-password-file"
+                            + " or SLOTKEEPER_SENTINEL_PASSWORD, and an ACL user with --sentinel-user.");
         }
-        return failure(this + " refuses " + command[0] + " " + command[1] + ": " + error + ".");
-    }
-
-    private static CommandFailure failure(String text) {
-        return new CommandFailure(ExitCode.FAILED, text);
+        return CommandFailure.failed(this + " refuses " + command[0] + " " + command[1] + ": " + error + ".");
     }
 
     @Override
@@ -141,6 +140,36 @@ final class Sentinel {
 
         UnreachableException(String message, IOException cause) {
             super(ExitCode.FAILED, message, cause);
+        }
+    }
+
+    /**
+     * A connection of an application to a Sentinel.
+     *
+     * @param address the client's address
+     * @param name the name that the client has set; may be empty
+     * @param library the client library, which Redis 7.2 and later report; may be empty
+     * @param sentinel the address of the Sentinel
+     */
+    record SentinelClient(String address, String name, String library, String sentinel) {
+        /** Returns the connections in a {@code CLIENT LIST} reply, except those of Sentinels and of this command. */
+        static List<SentinelClient> parse(String clientList, String sentinel) {
+            return clientList
+                    .lines()
+                    .filter(line -> !line.isBlank())
+                    .map(line -> new SentinelClient(
+                            field(line, "addr"), field(line, "name"), field(line, "lib-name"), sentinel))
+                    .filter(client -> !client.name.equals(CommandEndpoint.CLIENT_NAME)
+                            && !client.name.matches("sentinel-\\p{XDigit}{8}-(cmd|pubsub)"))
+                    .toList();
+        }
+
+        private static String field(String line, String name) {
+            return Arrays.stream(line.split(" ", -1))
+                    .filter(field -> field.startsWith(name + "="))
+                    .map(field -> CommandEndpoint.printable(field.substring(name.length() + 1)))
+                    .findFirst()
+                    .orElse("");
         }
     }
 }

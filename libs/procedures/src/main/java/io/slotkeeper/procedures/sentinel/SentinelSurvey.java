@@ -53,12 +53,13 @@ record SentinelSurvey(GroupStatus group, NodeAccess access) {
     void requireAgreement(Watcher watcher) {
         SentinelEntry view = watcher.view();
         if (view.isFailingOver() || view.flags().contains("_down")) {
-            throw refusal(watcher.sentinel() + " is failing over group " + group.name() + ", or cannot reach its"
-                    + " primary " + view.address() + " (" + view.flags() + "). Try again when the group is healthy.");
+            throw CommandFailure.failed(watcher.sentinel() + " is failing over group " + group.name()
+                    + ", or cannot reach its" + " primary " + view.address() + " (" + view.flags()
+                    + "). Try again when the group is healthy.");
         }
         if (!Addresses.areSame(view.address(), group.primary())) {
-            throw refusal(watcher.sentinel() + " names " + view.address() + " as the primary of group " + group.name()
-                    + ", but the agents report " + group.primary() + ". Try again when they agree.");
+            throw CommandFailure.failed(watcher.sentinel() + " names " + view.address() + " as the primary of group "
+                    + group.name() + ", but the agents report " + group.primary() + ". Try again when they agree.");
         }
     }
 
@@ -82,13 +83,15 @@ record SentinelSurvey(GroupStatus group, NodeAccess access) {
             boolean sameName = view.name().equals(group.name());
             boolean sameServers = group.hasServer(view.address());
             if (sameServers && !sameName) {
-                throw refusal(sentinel + " monitors these servers as '" + view.name() + "', but their agents name the"
+                throw CommandFailure.failed(sentinel + " monitors these servers as '" + view.name()
+                        + "', but their agents name the"
                         + " group '" + group.name() + "'. Clients look the group up by that name, so the names must"
                         + " match. Stop the agents, run `slotkeeper release --group " + group.name()
                         + "`, and start them with --group " + view.name() + ".");
             }
             if (sameName && !sameServers) {
-                throw refusal(sentinel + " monitors '" + view.name() + "' at " + view.address() + ", but group "
+                throw CommandFailure.failed(sentinel + " monitors '" + view.name() + "' at " + view.address()
+                        + ", but group "
                         + group.name() + " has no such server; its primary is " + group.primary() + ". Check that"
                         + " this is the right Sentinel, and that the agents use the addresses that it knows.");
             }
@@ -99,7 +102,6 @@ record SentinelSurvey(GroupStatus group, NodeAccess access) {
         return found;
     }
 
-    private static CommandFailure refusal(String text) {
-        return new CommandFailure(ExitCode.FAILED, text);
-    }
+    /** A Sentinel that monitors a group, and its view of that group when it was found. */
+    record Watcher(Sentinel sentinel, SentinelEntry view) {}
 }

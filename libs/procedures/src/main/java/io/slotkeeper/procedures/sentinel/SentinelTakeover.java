@@ -1,13 +1,14 @@
 package io.slotkeeper.procedures.sentinel;
 
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.procedures.redis.NodeAddress;
+import io.slotkeeper.procedures.sentinel.SentinelSurvey.Watcher;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +30,6 @@ import java.util.Optional;
 public final class SentinelTakeover {
     /** The agents need 3 s without a hello. The rest allows for a leader election. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
-
-    private static final int UNAVAILABLE = 503;
 
     private final GroupApi coordinators;
     private final SentinelLogins logins;
@@ -74,7 +73,7 @@ public final class SentinelTakeover {
         Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
             try {
-                return Json.text(coordinators.request("adopt", name, true).path("text"));
+                return coordinators.request("adopt", name, true);
             } catch (ProblemException e) {
                 if (GroupApi.isRefusal(e, RefusalCode.ALREADY_IN_CHARGE)) {
                     return "Slotkeeper already manages the group.";
@@ -89,8 +88,7 @@ public final class SentinelTakeover {
     private TakeoverPlan plan(GroupStatus group, List<NodeAddress> given) {
         try {
             if (group.isIn(ShardState.RELEASING)) {
-                throw new CommandFailure(
-                        ExitCode.FAILED,
+                throw CommandFailure.failed(
                         "Group " + group.name() + " is being released. Try again when it is observed.");
             }
             SentinelSurvey survey = new SentinelSurvey(group, logins.sentinels());
@@ -100,16 +98,15 @@ public final class SentinelTakeover {
                 watchers.forEach(survey::requireAgreement);
                 new HandBack(group, logins.servers()).checkLogin().ifPresent(output::warn);
             }
-            return new TakeoverPlan(group, watchers, clients(watchers));
+            return new TakeoverPlan(
+                    group,
+                    watchers,
+                    watchers.stream()
+                            .flatMap(watcher -> watcher.sentinel().clients().stream())
+                            .toList());
         } catch (CommandFailure e) {
             throw new CommandFailure(e.exitCode(), e.getMessage() + " Nothing was changed.", e);
         }
-    }
-
-    private static List<SentinelClient> clients(List<Watcher> watchers) {
-        return watchers.stream()
-                .flatMap(watcher -> watcher.sentinel().clients().stream())
-                .toList();
     }
 
     private String takeOver(TakeoverPlan plan) {
@@ -138,9 +135,7 @@ public final class SentinelTakeover {
         boolean inDoubt = false;
         while (true) {
             try {
-                return Json.text(coordinators
-                        .request("adopt", Optional.of(group.name()), false)
-                        .path("text"));
+                return coordinators.request("adopt", Optional.of(group.name()), false);
             } catch (CommandFailure e) {
                 if (GroupApi.isRefusal(e, RefusalCode.ALREADY_IN_CHARGE)) {
                     return "Slotkeeper now manages group " + group.name() + ".";
@@ -159,7 +154,8 @@ public final class SentinelTakeover {
         return failure.exitCode() == ExitCode.UNREACHABLE
                 || failure.exitCode() == ExitCode.OUTCOME_UNKNOWN
                 || GroupApi.isRefusal(failure, RefusalCode.OPERATION_IN_PROGRESS)
-                || (failure instanceof ProblemException problem && problem.status() == UNAVAILABLE);
+                || (failure instanceof ProblemException problem
+                        && problem.status() == HttpURLConnection.HTTP_UNAVAILABLE);
     }
 
     private static CommandFailure unknownOutcome(GroupStatus group, CommandFailure cause) {

@@ -1,8 +1,12 @@
 package io.slotkeeper.procedures.sentinel;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.commandline.Cell;
 import io.slotkeeper.commandline.Table;
 import io.slotkeeper.commandline.Terminal;
+import io.slotkeeper.procedures.sentinel.Sentinel.SentinelClient;
+import io.slotkeeper.procedures.sentinel.SentinelSurvey.Watcher;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,23 +90,13 @@ record TakeoverPlan(GroupStatus group, List<Watcher> watchers, List<SentinelClie
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("group", group.name());
         json.put("sentinels", watchers.stream().map(TakeoverPlan::json).toList());
-        json.put("clients", clients.stream().map(TakeoverPlan::json).toList());
+        json.put("clients", clients);
         return json;
     }
 
-    private static Map<String, Object> json(Watcher watcher) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("address", watcher.sentinel().address().toString());
-        json.put("settings", watcher.view().settings());
-        return json;
-    }
-
-    private static Map<String, Object> json(SentinelClient client) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("address", client.address());
-        json.put("name", client.name());
-        json.put("library", client.library());
-        json.put("sentinel", client.sentinel());
-        return json;
+    private static ObjectNode json(Watcher watcher) {
+        return Json.object()
+                .put("address", watcher.sentinel().address().toString())
+                .putPOJO("settings", watcher.view().settings());
     }
 }

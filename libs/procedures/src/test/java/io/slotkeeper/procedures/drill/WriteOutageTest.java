@@ -2,6 +2,8 @@ package io.slotkeeper.procedures.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.procedures.drill.DrillLoad.Ack;
+import io.slotkeeper.procedures.drill.DrillReport.DrillOutcome;
 import io.slotkeeper.procedures.redis.NodeAddress;
 import java.util.List;
 import java.util.Map;
@@ -15,22 +17,22 @@ class WriteOutageTest {
     @Test
     void theOutageCountsFromTheLastWriteOfTheOldPrimary() {
         List<Ack> acks = List.of(ack(OLD, 90), ack(OLD, 104), ack(NEW, 130), ack(NEW, 131));
-        assertThat(WriteOutage.nanosUntilNewPrimary(acks, OLD, 100)).isEqualTo(26);
+        assertThat(DrillLoad.nanosUntilNewPrimary(acks, OLD, 100)).isEqualTo(26);
     }
 
     @Test
     void withoutAWriteAfterTheFaultTheOutageCountsFromTheLastEarlierWrite() {
-        assertThat(WriteOutage.nanosUntilNewPrimary(List.of(ack(OLD, 90), ack(NEW, 130)), OLD, 100))
+        assertThat(DrillLoad.nanosUntilNewPrimary(List.of(ack(OLD, 90), ack(NEW, 130)), OLD, 100))
                 .isEqualTo(40);
-        assertThat(WriteOutage.nanosUntilNewPrimary(List.of(ack(OLD, 90), ack(OLD, 110)), OLD, 100))
+        assertThat(DrillLoad.nanosUntilNewPrimary(List.of(ack(OLD, 90), ack(OLD, 110)), OLD, 100))
                 .isEqualTo(-1);
     }
 
     @Test
     void theLongestGapIsOneThatEndedAfterTheFault() {
         List<Ack> acks = List.of(ack(OLD, 10), ack(OLD, 60), ack(OLD, 98), ack(OLD, 110), ack(OLD, 112));
-        assertThat(WriteOutage.longestGap(acks, 100)).isEqualTo(12);
-        assertThat(WriteOutage.longestGap(List.of(), 100)).isZero();
+        assertThat(DrillLoad.longestGap(acks, 100)).isEqualTo(12);
+        assertThat(DrillLoad.longestGap(List.of(), 100)).isZero();
     }
 
     @Test
@@ -44,14 +46,7 @@ class WriteOutageTest {
 
     private static DrillOutcome outcome(DrilledFault fault, double outageMillis, long lost) {
         return new DrillOutcome(
-                fault,
-                "s1",
-                outageMillis,
-                fault.bound().toMillis(),
-                Map.of(),
-                new DrillOutcome.Writes(1000, lost),
-                new DrillOutcome.Reported("", Optional.empty(), "-"),
-                2000);
+                fault, "s1", outageMillis, fault.bound().toMillis(), Map.of(), 1000, lost, Optional.empty(), 2000);
     }
 
     private static Ack ack(NodeAddress node, long acked) {
