@@ -18,7 +18,7 @@ import java.util.TreeMap;
  *
  * @param image an image of Redis 6.2, 7 or 8, or of Valkey; it must contain {@code redis-server}, {@code redis-cli},
  *     {@code sh} and {@code sha1sum}
- * @param config {@code redis.conf} directives other than the {@link ReservedDirectives}; values may have any type, because
+ * @param config {@code redis.conf} directives that the {@link DirectiveRules} allow; values may have any type, because
  *     YAML parses an unquoted {@code yes} as a boolean
  * @param resources the Redis container's requests and limits; null for the defaults
  * @param modules the arguments of {@code loadmodule} directives, or {@link #BUNDLED_MODULES}

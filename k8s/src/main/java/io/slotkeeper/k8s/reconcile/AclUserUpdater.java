@@ -5,7 +5,6 @@ import io.slotkeeper.k8s.api.UserSpec;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import io.slotkeeper.k8s.coordinators.CoordinatorsException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,8 +12,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Applies the ACL users of the spec as managed users, and removes those that the spec no longer lists.
@@ -30,33 +27,25 @@ final class AclUserUpdater {
      */
     private static final String REFUSED = "DECLARATION_REFUSED";
 
-    private final Function<String, Optional<Secret>> secrets;
+    private final ClusterActions actions;
     private final CoordinatorApi coordinators;
     private final SortedSet<String> recordedNames;
     private final List<String> problems = new ArrayList<>();
 
-    /**
-     * Creates an instance for one reconciliation.
-     *
-     * @param recordedNames the names that earlier reconciliations have recorded in the status
-     */
-    AclUserUpdater(
-            Function<String, Optional<Secret>> secrets, CoordinatorApi coordinators, Collection<String> recordedNames) {
-        this.secrets = secrets;
+    /** Creates an instance for one reconciliation. */
+    AclUserUpdater(ClusterActions actions, CoordinatorApi coordinators) {
+        this.actions = actions;
         this.coordinators = coordinators;
-        this.recordedNames = new TreeSet<>(recordedNames);
+        this.recordedNames = new TreeSet<>(actions.report().users());
     }
 
-    /**
-     * Applies the given users, and removes the recorded users that are not among them.
-     *
-     * @param persistNames persists the names; called if there are new names, before those users are created
-     * @return the names to record from now on
-     */
-    List<String> apply(List<UserSpec> users, Consumer<List<String>> persistNames) {
+    /** Applies the users of the spec, removes the recorded users that are not among them, and reports the result. */
+    void apply() {
+        List<UserSpec> users = actions.spec().users();
+        StatusReport report = actions.report();
         SortedMap<String, String> rules = new TreeMap<>();
         for (UserSpec user : users) {
-            Optional<Secret> secret = secrets.apply(user.secretName());
+            Optional<Secret> secret = actions.secret(user.secretName());
             PasswordSecret.problem("secretName", user.secretName(), secret)
                     .ifPresentOrElse(
                             problem -> problems.add("user " + user.name() + ": " + problem),
@@ -65,7 +54,10 @@ final class AclUserUpdater {
         }
         List<String> before = List.copyOf(recordedNames);
         if (recordedNames.addAll(rules.keySet())) {
-            persistNames.accept(List.copyOf(recordedNames));
+            // The regular status write comes only at the end of the reconciliation, and is skipped if the status is
+            // unchanged.
+            actions.cluster().replaceStatus(report.before().withUsers(List.copyOf(recordedNames)));
+            actions.applier().writeStatus(actions.cluster());
         }
         for (Map.Entry<String, String> user : rules.entrySet()) {
             String name = user.getKey();
@@ -77,7 +69,10 @@ final class AclUserUpdater {
         List<String> desired = users.stream().map(UserSpec::name).toList();
         recordedNames.removeIf(name -> !desired.contains(name)
                 && tryRequest(name, () -> coordinators.removeUser(name)).isEmpty());
-        return List.copyOf(recordedNames);
+        report.users(List.copyOf(recordedNames));
+        if (!problems.isEmpty()) {
+            report.updateBlocked("UsersNotDeclared", String.join("; ", problems));
+        }
     }
 
     /** Runs a request. Returns the reason code if it fails. */
@@ -89,10 +84,5 @@ final class AclUserUpdater {
             problems.add("user " + name + ": " + e.getMessage());
             return Optional.of(e.code());
         }
-    }
-
-    /** Returns a message for each user that could not be applied or removed. */
-    List<String> problems() {
-        return problems;
     }
 }

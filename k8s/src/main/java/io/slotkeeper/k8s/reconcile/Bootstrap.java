@@ -5,6 +5,7 @@ import static io.slotkeeper.k8s.reconcile.LivePods.name;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.slotkeeper.k8s.reconcile.ClusterReconciler.LiveResources;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.List;
 import java.util.Map;

@@ -33,11 +33,7 @@ record JobDiagnosis(Job job, List<Pod> candidates) {
     Optional<String> failure() {
         return condition("Failed")
                 .map(failed -> pods().flatMap(pod -> PodDiagnosis.mainContainer(pod).stream())
-                        .flatMap(container ->
-                                Stream.ofNullable(container.getState().getTerminated()))
-                        .flatMap(terminated -> Stream.ofNullable(terminated.getMessage()))
-                        .flatMap(text ->
-                                text.lines().filter(line -> !line.isBlank()).reduce((first, last) -> last).stream())
+                        .flatMap(container -> PodDiagnosis.lastLogLine(container.getState()).stream())
                         .findFirst()
                         .orElseGet(() -> failed.getReason() + ", " + failed.getMessage()));
     }

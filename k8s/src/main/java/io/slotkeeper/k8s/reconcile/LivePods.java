@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.roll.RollPlan;
-import io.slotkeeper.k8s.roll.ShardPods;
+import io.slotkeeper.k8s.roll.RollPlanner.ShardPods;
 import io.slotkeeper.k8s.scale.ScalePlanner.RedisStatefulSet;
 import java.util.Comparator;
 import java.util.List;

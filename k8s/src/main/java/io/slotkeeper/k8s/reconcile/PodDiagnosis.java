@@ -116,14 +116,18 @@ final class PodDiagnosis {
     /** Describes a waiting container. After a crash, its last log line tells more than the kubelet's message. */
     private static String waiting(ContainerStatus container) {
         var waiting = container.getState().getWaiting();
-        Optional<String> lastLogLine = Optional.ofNullable(container.getLastState())
-                .map(ContainerState::getTerminated)
-                .map(ContainerStateTerminated::getMessage)
-                .flatMap(log -> log.lines().filter(line -> !line.isBlank()).reduce((earlier, later) -> later));
         return waiting.getReason()
-                + lastLogLine
+                + lastLogLine(container.getLastState())
                         .or(() -> Optional.ofNullable(waiting.getMessage()))
                         .map(text -> ", " + text)
                         .orElse("");
+    }
+
+    /** Returns the last log line of a container that has terminated. The state may be null. */
+    static Optional<String> lastLogLine(ContainerState state) {
+        return Optional.ofNullable(state)
+                .map(ContainerState::getTerminated)
+                .map(ContainerStateTerminated::getMessage)
+                .flatMap(log -> log.lines().filter(line -> !line.isBlank()).reduce((earlier, later) -> later));
     }
 }

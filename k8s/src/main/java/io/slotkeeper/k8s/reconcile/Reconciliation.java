@@ -15,6 +15,7 @@ import io.slotkeeper.k8s.coordinators.ApiAccess;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import io.slotkeeper.k8s.coordinators.CoordinatorsException;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
+import io.slotkeeper.k8s.reconcile.ClusterReconciler.LiveResources;
 import io.slotkeeper.k8s.reconcile.Conditions.ClusterEvent;
 import io.slotkeeper.k8s.render.ApiTokens;
 import io.slotkeeper.k8s.render.Encryption;
@@ -190,10 +191,10 @@ final class Reconciliation {
                 view,
                 new PodOverview(live.all(StatefulSet.class).toList(), pods, applier::podCreationFailure, report.now()));
         if (cluster.clusterSpec().backup() != null) {
-            report.backups(new BackupStatus(
+            report.backups(
                     live.all(CronJob.class).findFirst(),
                     live.all(Job.class).toList(),
-                    LivePods.ofComponent(pods, ResourceNames.BACKUP)));
+                    LivePods.ofComponent(pods, ResourceNames.BACKUP));
         }
         RedisClusterStatus stored = cluster.clusterStatus();
         cluster.replaceStatus(report.toStatus());

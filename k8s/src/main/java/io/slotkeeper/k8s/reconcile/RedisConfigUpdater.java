@@ -165,16 +165,6 @@ final class RedisConfigUpdater {
         }
     }
 
-    /** Returns a description of each change that was applied to all nodes. */
-    List<String> changes() {
-        return changes;
-    }
-
-    /** Returns whether {@link MemoryLimits} has deferred a change. */
-    boolean waitsForMemory() {
-        return waitsForMemory;
-    }
-
     /**
      * Returns whether pods must not be replaced, because they would get a lower memory limit while {@code maxmemory}
      * still has its old value.
@@ -183,8 +173,16 @@ final class RedisConfigUpdater {
         return blocksRoll;
     }
 
-    /** Returns a message for each change that could not be applied. */
-    List<String> problems() {
-        return problems;
+    /** Reports the changes that were applied to all nodes, and those that were not. */
+    void report(ClusterActions actions) {
+        changes.forEach(change -> actions.recordEvent("SettingChanged", "on all nodes, " + change));
+        if (waitsForMemory) {
+            actions.report()
+                    .appendToRollMessage("maxmemory will be raised when all pods have the higher memory limit;"
+                            + " only values up to 95 % of the old limit are applied immediately");
+        }
+        if (!problems.isEmpty()) {
+            actions.report().updateBlocked("SettingsNotDeclared", "redis.config: " + String.join("; ", problems));
+        }
     }
 }

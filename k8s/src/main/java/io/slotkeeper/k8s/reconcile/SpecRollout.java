@@ -19,6 +19,7 @@ import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import io.slotkeeper.k8s.coordinators.CoordinatorsException;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
+import io.slotkeeper.k8s.reconcile.ClusterReconciler.LiveResources;
 import io.slotkeeper.k8s.render.Directives;
 import io.slotkeeper.k8s.render.Encryption;
 import io.slotkeeper.k8s.render.Images;
@@ -28,7 +29,7 @@ import io.slotkeeper.k8s.render.Rendering;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.roll.RollPlan;
 import io.slotkeeper.k8s.roll.RollPlanner;
-import io.slotkeeper.k8s.roll.ShardPods;
+import io.slotkeeper.k8s.roll.RollPlanner.ShardPods;
 import io.slotkeeper.k8s.scale.ScalePlan;
 import io.slotkeeper.k8s.scale.ScalePlanner;
 import java.time.temporal.ChronoUnit;
@@ -167,9 +168,9 @@ final class SpecRollout {
                 || !RollPlanner.stuckPods(shards, report.before().update()).isEmpty()) {
             roll(shards, secrets, servers);
         }
-        reportSettings(settings);
+        settings.report(actions);
         if (view.filter(CoordinatorsView::ready).isPresent()) {
-            declareUsers(coordinators.orElseThrow());
+            new AclUserUpdater(actions, coordinators.orElseThrow()).apply();
         }
         // Record first: the mark on a voter's claim is what gets the volume deleted after the voter's removal.
         Map<String, String> applied =
@@ -361,34 +362,6 @@ final class SpecRollout {
             report.updateBlocked(
                     "SwitchoverRefused", "shard " + shard + " cannot be switched over yet: " + e.getMessage());
         }
-    }
-
-    private void reportSettings(RedisConfigUpdater settings) {
-        settings.changes().forEach(change -> actions.recordEvent("SettingChanged", "on all nodes, " + change));
-        if (settings.waitsForMemory()) {
-            report.appendToRollMessage("maxmemory will be raised when all pods have the higher memory limit;"
-                    + " only values up to 95 % of the old limit are applied immediately");
-        }
-        if (!settings.problems().isEmpty()) {
-            report.updateBlocked("SettingsNotDeclared", "redis.config: " + String.join("; ", settings.problems()));
-        }
-    }
-
-    private void declareUsers(CoordinatorApi api) {
-        AclUserUpdater users = new AclUserUpdater(name -> actions.secret(name), api, report.users());
-        report.users(users.apply(spec.users(), this::persistUsers));
-        if (!users.problems().isEmpty()) {
-            report.updateBlocked("UsersNotDeclared", String.join("; ", users.problems()));
-        }
-    }
-
-    /**
-     * Writes the user names to the status immediately. The regular status write comes only at the end of the
-     * reconciliation, and is skipped if the status is unchanged.
-     */
-    private void persistUsers(List<String> users) {
-        actions.cluster().replaceStatus(report.before().withUsers(users));
-        applier.writeStatus(actions.cluster());
     }
 
     private void tolerateFailure(Runnable step) {

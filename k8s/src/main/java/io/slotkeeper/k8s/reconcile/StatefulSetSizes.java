@@ -19,7 +19,9 @@ import java.util.regex.Pattern;
  * and the nodes that are still in the slot map. So pods are created before the coordinators use them, and are removed
  * only after the coordinators have removed their nodes.
  */
-record StatefulSetSizes(RedisClusterSpec spec, ResourceNames names, Optional<CoordinatorsView> view) {
+final class StatefulSetSizes {
+    private StatefulSetSizes() {}
+
     /**
      * Returns the pod count of each StatefulSet, keyed by StatefulSet number.
      *
@@ -30,26 +32,22 @@ record StatefulSetSizes(RedisClusterSpec spec, ResourceNames names, Optional<Coo
             RedisClusterSpec spec,
             ResourceNames names,
             List<StatefulSet> redisSets,
-            Optional<CoordinatorsView> view,
+            Optional<CoordinatorsView> anyView,
             boolean formed) {
-        return new StatefulSetSizes(
-                        spec, names, view.filter(snapshot -> snapshot.leader().isPresent()))
-                .podsBySet(redisSets, formed);
-    }
-
-    private SortedMap<Integer, Integer> podsBySet(List<StatefulSet> redisSets, boolean formed) {
+        Optional<CoordinatorsView> view =
+                anyView.filter(snapshot -> snapshot.leader().isPresent());
         SortedMap<Integer, Integer> pods = new TreeMap<>();
         for (int number = 0; number < spec.shards(); number++) {
             pods.put(number, spec.podsPerShard());
         }
         boolean unformed = !formed && view.isPresent() && view.get().shards().isEmpty();
-        if (!unformed && !mayShrink()) {
+        if (!unformed && view.filter(StatefulSetSizes::mayShrink).isEmpty()) {
             redisSets.forEach(set -> pods.merge(number(set), set.getSpec().getReplicas(), Math::max));
         }
         Map<Integer, Integer> present = new TreeMap<>();
         redisSets.forEach(set -> present.put(number(set), set.getSpec().getReplicas()));
         view.ifPresent(snapshot ->
-                needed(snapshot, present).forEach((number, needed) -> pods.merge(number, needed, Math::max)));
+                needed(names, snapshot, present).forEach((number, needed) -> pods.merge(number, needed, Math::max)));
         return pods;
     }
 
@@ -58,10 +56,9 @@ record StatefulSetSizes(RedisClusterSpec spec, ResourceNames names, Optional<Coo
      * does not while an operation is in progress, because a removed node is still being flushed and forgotten after it
      * has left the map.
      */
-    private boolean mayShrink() {
-        return view.filter(snapshot -> !snapshot.shards().isEmpty())
-                .filter(snapshot -> snapshot.operations().stream().noneMatch(CoordinatorsView.Operation::isInProgress))
-                .isPresent();
+    private static boolean mayShrink(CoordinatorsView view) {
+        return !view.shards().isEmpty()
+                && view.operations().stream().noneMatch(CoordinatorsView.Operation::isInProgress);
     }
 
     /**
@@ -69,7 +66,8 @@ record StatefulSetSizes(RedisClusterSpec spec, ResourceNames names, Optional<Coo
      * and so must all pods with lower ordinals. An unknown key count keeps an existing pod, but does not recreate a
      * removed one.
      */
-    private Map<Integer, Integer> needed(CoordinatorsView snapshot, Map<Integer, Integer> present) {
+    private static Map<Integer, Integer> needed(
+            ResourceNames names, CoordinatorsView snapshot, Map<Integer, Integer> present) {
         Pattern pod = Pattern.compile("(.+)-([0-9]{1,4})");
         Map<Integer, Integer> needed = new TreeMap<>();
         for (CoordinatorsView.Node node : snapshot.nodes()) {

@@ -3,6 +3,9 @@ package io.slotkeeper.k8s.reconcile;
 import static io.slotkeeper.k8s.reconcile.LivePods.name;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.api.RedisClusterStatus;
 import io.slotkeeper.k8s.api.RedisClusterStatus.OperationSummary;
@@ -17,6 +20,7 @@ import io.slotkeeper.k8s.roll.RollPlan;
 import io.slotkeeper.k8s.scale.ScalePlan;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -169,11 +173,45 @@ final class StatusReport {
         return users;
     }
 
-    void backups(BackupStatus backups) {
-        lastBackup = backups.lastSuccessfulTime();
-        backups.problem()
-                .ifPresent(
-                        problem -> conditions.set(ConditionType.BackupFailed, true, problem.reason(), problem.text()));
+    /** Reports the last successful backup, and a problem if the newest Job cannot start, or else if the newest finished Job has failed. */
+    void backups(Optional<CronJob> cronJob, List<Job> jobs, List<Pod> pods) {
+        lastBackup = cronJob.map(CronJob::getStatus).map(status -> status.getLastSuccessfulTime());
+        List<JobDiagnosis> newestFirst = jobs.stream()
+                .filter(job -> job.getStatus() != null && job.getStatus().getStartTime() != null)
+                .filter(StatusReport::isBackup)
+                .sorted(Comparator.comparing((Job job) -> job.getStatus().getStartTime())
+                        .reversed())
+                .map(job -> new JobDiagnosis(job, pods))
+                .toList();
+        Optional<String> obstacle = newestFirst.stream().findFirst().flatMap(JobDiagnosis::obstacle);
+        if (obstacle.isPresent()) {
+            conditions.set(
+                    ConditionType.BackupFailed,
+                    true,
+                    "CannotBegin",
+                    obstacle.get()
+                            + ". No other backup can start until this one finishes: fix the cause, then delete the Job "
+                            + newestFirst.getFirst().name());
+        } else {
+            newestFirst.stream().filter(JobDiagnosis::hasEnded).findFirst().ifPresent(this::reportFailure);
+        }
+    }
+
+    /** Returns whether a Job runs a backup. Users also create other Jobs from the CronJob, for example to restore. */
+    private static boolean isBackup(Job job) {
+        return job.getSpec().getTemplate().getSpec().getContainers().stream()
+                .anyMatch(container -> container.getArgs().contains("backup"));
+    }
+
+    private void reportFailure(JobDiagnosis backup) {
+        backup.failure()
+                .ifPresent(cause -> conditions.set(
+                        ConditionType.BackupFailed,
+                        true,
+                        "JobFailed",
+                        "the backup " + backup.name() + ", started at "
+                                + backup.job().getStatus().getStartTime() + ", has failed: " + cause
+                                + " (kubectl logs job/" + backup.name() + ")"));
     }
 
     /** Sets the conditions that follow from the state at the end of the reconciliation. */

@@ -4,30 +4,22 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
+import io.slotkeeper.k8s.api.MonitoringSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Renders the optional ServiceMonitor for Prometheus and the dashboard ConfigMap for Grafana. */
-final class Monitoring {
+record Monitoring(RenderRequest request) {
     /** The API version of the Prometheus operator's resources. */
     static final String API = "monitoring.coreos.com/v1";
 
-    private final ResourceNames names;
-    private final Map<String, String> monitorLabels;
-    private final List<String> ports;
-    private final boolean apiTls;
-
-    Monitoring(RenderRequest request) {
-        this.names = request.names();
-        this.apiTls = request.hasApiTls() && request.hasOwnCoordinators();
-        this.monitorLabels = request.spec().monitoring().serviceMonitorLabels();
-        this.ports = request.spec().monitoring().exporter() == null
+    GenericKubernetesResource serviceMonitor() {
+        ResourceNames names = request.names();
+        MonitoringSpec monitoring = request.spec().monitoring();
+        List<String> ports = monitoring.exporter() == null
                 ? List.of("http", "agent-http")
                 : List.of("http", "agent-http", RedisPods.EXPORTER_PORT_NAME);
-    }
-
-    GenericKubernetesResource serviceMonitor() {
         Map<String, Object> labels =
                 new TreeMap<>(Map.of(names.ownerLabel(), names.cluster(), "slotkeeper.io/metrics", "true"));
         Map<String, Object> spec = new TreeMap<>(Map.of(
@@ -41,7 +33,7 @@ final class Monitoring {
                 .withNewMetadata()
                 .withName(names.prefix())
                 .withNamespace(names.namespace())
-                .withLabels(monitorLabels)
+                .withLabels(monitoring.serviceMonitorLabels())
                 .addToLabels(names.labels())
                 .endMetadata()
                 .addToAdditionalProperties("spec", spec)
@@ -53,11 +45,12 @@ final class Monitoring {
      * by that label and by {@code namespace}, which the Prometheus operator adds.
      */
     private Map<String, Object> endpoint(String port) {
+        ResourceNames names = request.names();
         Map<String, String> clusterLabel =
                 new TreeMap<>(Map.of("action", "replace", "targetLabel", "cluster", "replacement", names.prefix()));
         Map<String, Object> endpoint = new TreeMap<>(
                 Map.of("port", port, "path", "/metrics", "interval", "15s", "relabelings", List.of(clusterLabel)));
-        if (apiTls && port.equals("http")) {
+        if (request.hasApiTls() && request.hasOwnCoordinators() && port.equals("http")) {
             Map<String, String> authority =
                     new TreeMap<>(Map.of("name", names.coordinatorCertificate(), "key", Pods.CA_FILE));
             endpoint.put("scheme", "https");
@@ -69,11 +62,12 @@ final class Monitoring {
     }
 
     ConfigMap dashboard() {
+        ResourceNames names = request.names();
         Map<String, String> labels = names.labels();
         labels.put("grafana_dashboard", "1");
         return new ConfigMapBuilder()
                 .withMetadata(names.metadata(names.prefix() + "-dashboard", labels))
-                .addToData("slotkeeper-" + names.prefix() + ".json", RedisConfig.resource("dashboard.json"))
+                .addToData("slotkeeper-" + names.prefix() + ".json", Rendering.resource("dashboard.json"))
                 .build();
     }
 }

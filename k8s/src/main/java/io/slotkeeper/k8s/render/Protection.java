@@ -17,14 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Renders the PodDisruptionBudgets, the NetworkPolicies and the pods' ServiceAccount. */
-final class Protection {
-    private final RenderRequest request;
-    private final ResourceNames names;
-
-    Protection(RenderRequest request) {
-        this.request = request;
-        this.names = request.names();
-    }
+record Protection(RenderRequest request, ResourceNames names) {
 
     /** Returns the pods' ServiceAccount. It has no token and no role, because the pods never call the API server. */
     ServiceAccount account() {

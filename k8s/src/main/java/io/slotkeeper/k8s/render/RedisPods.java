@@ -1,5 +1,7 @@
 package io.slotkeeper.k8s.render;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -9,7 +11,6 @@ import io.fabric8.kubernetes.api.model.LifecycleBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
@@ -19,10 +20,12 @@ import io.slotkeeper.k8s.api.CoordinatorsSpec;
 import io.slotkeeper.k8s.api.MonitoringSpec;
 import io.slotkeeper.k8s.render.RenderRequest.Inherited;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -43,6 +46,8 @@ final class RedisPods extends Pods {
     private static final String RUN_DIR = "/run/slotkeeper";
     private static final String DATA_DIR = "/data";
     private static final String TMP_DIR = "/tmp";
+    private static final List<String> SCRIPTS = List.of("start.sh", "ready.sh", "leave.sh");
+
     /** The time that a terminating pod has for the switchover. */
     private static final int LEAVE_SECONDS = 25;
 
@@ -105,8 +110,7 @@ final class RedisPods extends Pods {
      * only at startup. Directives that were changed at runtime do not affect it, nor do the scripts, which a release may change.
      */
     private String digest(PodTemplateSpec template) {
-        return Digest.of(List.of(
-                template, RedisConfig.redisConf(request, request.directives().hashed()), request.secretDigest()));
+        return Digest.of(List.of(template, redisConf(request.directives().hashed()), request.secretDigest()));
     }
 
     private Container redis() {
@@ -115,8 +119,12 @@ final class RedisPods extends Pods {
                 .withEnv(redisEnvironment())
                 .withTerminationMessagePolicy(LOGS_ON_ERROR)
                 .withPorts(redisPorts())
-                .withResources(
-                        Objects.requireNonNullElseGet(spec.redis().resources(), RedisPods::defaultRedisResources))
+                // Without a CPU request, the server would be starved by containers that have one.
+                .withResources(Objects.requireNonNullElseGet(
+                        spec.redis().resources(),
+                        () -> new ResourceRequirementsBuilder()
+                                .addToRequests("cpu", new Quantity("250m"))
+                                .build()))
                 // No liveness probe: the agent can distinguish a hung server from a busy one, and kills the server when
                 // appropriate.
                 .withNewReadinessProbe()
@@ -175,8 +183,9 @@ final class RedisPods extends Pods {
                 // expand variables in hook commands.
                 .withEnv(agentEnvironment())
                 .withPorts(port("agent-http", Ports.AGENT_HTTP))
-                .withResources(
-                        Objects.requireNonNullElseGet(spec.agent().resources(), RedisPods::defaultAgentResources))
+                // The defaults leave room for the preStop hook, which runs a second JVM here at a critical moment.
+                .withResources(Objects.requireNonNullElseGet(
+                        spec.agent().resources(), () -> resources("100m", "128Mi", "384Mi")))
                 // Allow five minutes: an agent responds only after it has found a coordinator, and may have to wait for
                 // one.
                 .withLivenessProbe(httpProbe("/health/live", Ports.AGENT_HTTP, 10, 30))
@@ -212,24 +221,6 @@ final class RedisPods extends Pods {
                     env("SLOTKEEPER_OUTSIDE", outside.get())));
         }
         return environment;
-    }
-
-    /**
-     * Returns the default resources of the Redis container. Without a CPU request, the server would be starved by
-     * containers that have one.
-     */
-    private static ResourceRequirements defaultRedisResources() {
-        return new ResourceRequirementsBuilder()
-                .addToRequests("cpu", new Quantity("250m"))
-                .build();
-    }
-
-    /**
-     * Returns the default resources of the agent container. They leave room for the preStop hook, which runs a second
-     * JVM in that container at a critical moment.
-     */
-    private static ResourceRequirements defaultAgentResources() {
-        return resources("100m", "128Mi", "384Mi");
     }
 
     private List<String> agentArguments() {
@@ -330,5 +321,49 @@ final class RedisPods extends Pods {
                         Objects.requireNonNullElseGet(exporter.resources(), () -> resources("10m", "32Mi", "128Mi")))
                 .withTerminationMessagePolicy(LOGS_ON_ERROR)
                 .build();
+    }
+
+    /** Renders the ConfigMap that every Redis pod mounts. It holds {@code redis.conf} and the scripts of the Redis container. */
+    ConfigMap configuration() {
+
+        Map<String, String> data = new TreeMap<>();
+        data.put("redis.conf", redisConf(request.directives().written()));
+        SCRIPTS.forEach(script -> data.put(script, Rendering.resource(script)));
+        ConfigMap files = new ConfigMapBuilder()
+                .withMetadata(names.metadata(names.nodes(), ResourceNames.REDIS))
+                .withData(data)
+                .build();
+        request.directives().annotate(files);
+        return files;
+    }
+
+    /** Renders {@code redis.conf}. Slotkeeper's directives come after the user's, because the last line wins. */
+    private String redisConf(SortedMap<String, String> directives) {
+        boolean clustered = !names.standalone();
+        Map<String, String> lines = new LinkedHashMap<>();
+        // These two must stay first: a different order would change the template hash and restart all pods.
+        List.of("appendonly", "save").forEach(name -> lines.put(name, directives.get(name)));
+        lines.putAll(directives);
+        lines.put("port", spec.tls() == null ? Integer.toString(Ports.REDIS) : "0");
+        if (spec.tls() != null) {
+            lines.put("tls-port", Integer.toString(Ports.REDIS));
+            lines.put("tls-auth-clients", "optional");
+            lines.put("tls-replication", "yes");
+            if (clustered) {
+                lines.put("tls-cluster", "yes");
+            }
+        }
+        lines.put("protected-mode", "no");
+        lines.put("daemonize", "no");
+        lines.put("cluster-enabled", clustered ? "yes" : "no");
+        if (clustered) {
+            lines.put("cluster-config-file", "nodes.conf");
+            lines.put("cluster-replica-no-failover", "yes");
+            lines.put("cluster-allow-replica-migration", "no");
+            lines.put("cluster-require-full-coverage", "no");
+        }
+        lines.put("repl-diskless-sync", "yes");
+        lines.put("repl-diskless-sync-delay", "999999999");
+        return Directives.text(lines);
     }
 }

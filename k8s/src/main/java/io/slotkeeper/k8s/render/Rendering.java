@@ -4,6 +4,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.slotkeeper.k8s.api.RedisResource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,15 +44,15 @@ public final class Rendering {
     public static List<HasMetadata> of(RenderRequest request) {
         PodTemplates.checkKeys("volumeClaimMetadata", request.spec().volumeClaimMetadata());
         List<HasMetadata> all = new ArrayList<>();
-        Protection protection = new Protection(request);
+        Protection protection = new Protection(request, request.names());
         CoordinatorPods coordinators = new CoordinatorPods(request);
         RedisPods redis = new RedisPods(request);
         all.add(protection.account());
         if (request.names().hasNodes()) {
-            all.add(RedisConfig.render(request));
+            all.add(redis.configuration());
             all.add(protection.joiningBudget());
         }
-        all.addAll(new Services(request).render());
+        all.addAll(new Services(request, request.names()).render());
         if (request.spec().network().policies()) {
             all.addAll(protection.policies());
         }
@@ -103,6 +107,17 @@ public final class Rendering {
     public static final class InvalidSpecException extends RuntimeException {
         InvalidSpecException(String message) {
             super(message);
+        }
+    }
+
+    static String resource(String name) {
+        try (InputStream in = Rendering.class.getResourceAsStream(name)) {
+            if (in == null) {
+                throw new IllegalStateException(name + " is missing from the class path");
+            }
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -12,14 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Renders the Services for Redis clients, for discovery between pods, and for subscribers of the slot map. */
-final class Services {
-    private final RenderRequest request;
-    private final ResourceNames names;
-
-    Services(RenderRequest request) {
-        this.request = request;
-        this.names = request.names();
-    }
+record Services(RenderRequest request, ResourceNames names) {
 
     List<Service> render() {
         List<Service> services = new ArrayList<>();

@@ -64,7 +64,7 @@ final class GeneratedCrd {
                     "Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked, BackupFailed, PodsColocated or Bootstrapped."));
 
     /** The directives with a reserved prefix that exist in Redis 8 and Valkey 9. The schema cannot reject by prefix. */
-    private static final List<String> PREFIXED = ReservedDirectives.words("""
+    private static final List<String> PREFIXED = DirectiveRules.words("""
             cluster-allow-pubsubshard-when-down cluster-allow-reads-when-down cluster-allow-replica-migration
             cluster-announce-bus-port cluster-announce-client-ipv4 cluster-announce-client-ipv6 cluster-announce-hostname
             cluster-announce-human-nodename cluster-announce-ip cluster-announce-port cluster-announce-tls-port
@@ -187,7 +187,7 @@ final class GeneratedCrd {
     private static void openConfig(JSONSchemaProps config) {
         config.setAdditionalProperties(null);
         config.setXKubernetesPreserveUnknownFields(true);
-        for (String name : Stream.concat(ReservedDirectives.OTHERS.stream(), PREFIXED.stream())
+        for (String name : Stream.concat(DirectiveRules.OTHERS.stream(), PREFIXED.stream())
                 .sorted()
                 .toList()) {
             config.getProperties()

@@ -32,7 +32,7 @@ class RuntimeDirectivesTest {
     /** The coordinators refuse these directives, or the agents depend on them. */
     @Test
     void noRuntimeDirectiveIsReserved() {
-        assertThat(RuntimeDirectives.all()).noneMatch(ReservedDirectives::contains);
+        assertThat(RuntimeDirectives.all()).noneMatch(DirectiveRules::isReserved);
         assertThat(RuntimeDirectives.all())
                 .doesNotContain("min-replicas-max-lag", "replica-ignore-maxmemory", "repl-diskless-sync-max-replicas");
     }

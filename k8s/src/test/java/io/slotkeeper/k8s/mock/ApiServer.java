@@ -16,7 +16,7 @@ import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisCoordinatorSet;
 import io.slotkeeper.k8s.api.RedisGroup;
 import io.slotkeeper.k8s.api.RedisResource;
-import io.slotkeeper.k8s.reconcile.LiveResources;
+import io.slotkeeper.k8s.reconcile.ClusterReconciler.LiveResources;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

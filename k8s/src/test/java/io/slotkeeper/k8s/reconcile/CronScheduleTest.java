@@ -2,6 +2,7 @@ package io.slotkeeper.k8s.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.k8s.reconcile.SpecChecks.CronSchedule;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -11,6 +11,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.slotkeeper.k8s.Clusters;
 import io.slotkeeper.k8s.FakeCoordinators;
 import io.slotkeeper.k8s.api.RedisGroup;
+import io.slotkeeper.k8s.reconcile.ClusterReconciler.LiveResources;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.route.PrimaryService;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.slotkeeper.k8s.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.reconcile.ClusterReconciler.LiveResources;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.time.Instant;
 import java.util.List;

@@ -16,6 +16,7 @@ import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.mock.ApiServer;
 import io.slotkeeper.k8s.mock.PodController;
+import io.slotkeeper.k8s.reconcile.ClusterReconciler.LiveResources;
 import io.slotkeeper.k8s.render.Images;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.nio.charset.StandardCharsets;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.slotkeeper.k8s.reconcile.ClusterReconciler.LiveResources;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -27,7 +27,7 @@ class GroupRenderingTest {
     @Test
     void serversRunWithoutClusterModeAndWithTheBootGuard() {
         RenderRequest request = request(Clusters.group("demo", EVERYTHING + "masterName: jobs\nreplicas: 2"));
-        ConfigMap files = RedisConfig.render(request);
+        ConfigMap files = new RedisPods(request).configuration();
         assertThat(files.getData().get("redis.conf").lines().filter(line -> line.contains("cluster")))
                 .containsExactly("cluster-enabled no");
 

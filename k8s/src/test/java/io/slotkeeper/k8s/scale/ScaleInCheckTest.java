@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Memory;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Node;
+import io.slotkeeper.k8s.scale.ScalePlanner.ScaleInCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,16 +1,18 @@
 package io.slotkeeper.k8s.api;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Detects values of {@code redis.conf} directives that would break the guarantees in docs/safety.md. Users may set
- * these directives to other values.
+ * What users must not put into {@code redis.conf}. A directive is <em>reserved</em> if Slotkeeper sets it, or if it would
+ * break Slotkeeper. A value is <em>unsafe</em> if it would break the guarantees in docs/safety.md.
  *
  * <p>The agents correct most unsafe values, but only a moment after the server has started with them.
  */
-public final class UnsafeValues {
+public final class DirectiveRules {
     private static final String NEEDED_COMMAND =
             "the agents need this command under its original name; use ACL rules to restrict it for other users";
     private static final Rule NO_LAG_LIMIT = new Rule(
@@ -50,6 +52,14 @@ public final class UnsafeValues {
             "rename-command",
             new Rule("\"?(replicaof|subscribe)\\b.*", NEEDED_COMMAND));
 
+    /** Every directive with one of these prefixes is reserved, including those that future server versions add. */
+    private static final List<String> PREFIXES = List.of("cluster-", "tls-");
+
+    static final List<String> OTHERS = words("""
+            aclfile bind daemonize dir include loadmodule logfile masterauth masteruser min-replicas-to-write
+            min-slaves-to-write port protected-mode repl-diskless-sync repl-diskless-sync-delay replicaof requirepass
+            slaveof unixsocket user""");
+
     /** A case-insensitive pattern of the rejected values, and the reason for rejecting them. */
     private record Rule(Pattern unsafe, String reason) {
         Rule(String unsafe, String reason) {
@@ -57,10 +67,10 @@ public final class UnsafeValues {
         }
     }
 
-    private UnsafeValues() {}
+    private DirectiveRules() {}
 
     /** Returns the reason why a directive must not have this value, or empty if the value is safe. */
-    public static Optional<String> reason(String directive, String value, boolean standalone) {
+    public static Optional<String> unsafeReason(String directive, String value, boolean standalone) {
         return violation(RULES, directive, value)
                 .or(() -> violation(standalone ? STANDALONE_RULES : Map.of(), directive, value));
     }
@@ -69,5 +79,14 @@ public final class UnsafeValues {
         return Optional.ofNullable(rules.get(directive))
                 .filter(rule -> rule.unsafe.matcher(value.strip()).matches())
                 .map(Rule::reason);
+    }
+
+    static List<String> words(String text) {
+        return Arrays.asList(text.split("\\s+"));
+    }
+
+    /** Returns whether a directive is reserved. */
+    public static boolean isReserved(String directive) {
+        return OTHERS.contains(directive) || PREFIXES.stream().anyMatch(directive::startsWith);
     }
 }
