@@ -35,7 +35,7 @@ public final class CommandNames {
             """);
 
     /**
-     * Common writes that never block. The list only saves a question: {@link BlockingCommands} asks the server
+     * Common writes that never block. The list only saves a question: {@link WriteConfirmer} asks the server
      * about every other write.
      */
     static final Set<String> NON_BLOCKING_WRITES = words("""
@@ -47,6 +47,12 @@ public final class CommandNames {
             SETBIT SETEX SETNX SETRANGE SINTERSTORE SMOVE SORT SPOP SREM SUNIONSTORE SWAPDB UNLINK XACK XADD
             XAUTOCLAIM XCLAIM XDEL XGROUP XSETID XTRIM ZADD ZDIFFSTORE ZINCRBY ZINTERSTORE ZMPOP ZPOPMAX ZPOPMIN
             ZRANGESTORE ZREM ZREMRANGEBYLEX ZREMRANGEBYRANK ZREMRANGEBYSCORE ZUNIONSTORE
+            """);
+
+    /** The writes that {@link Resend#REPEATABLE} covers. */
+    static final Set<String> REPEATABLE_WRITES = words("""
+            SET SETEX PSETEX MSET SETBIT SETRANGE DEL UNLINK EXPIRE PEXPIRE EXPIREAT PEXPIREAT PERSIST HSET HMSET HDEL
+            SADD SREM ZADD ZREM ZREMRANGEBYSCORE ZREMRANGEBYLEX GEOADD PFADD PFMERGE LSET XREADGROUP XACK JSON.SET
             """);
 
     /** The names that Redis and Valkey give to blocking commands, such as BLPOP, BLMOVEM, BRPOP and BZMPOP. */

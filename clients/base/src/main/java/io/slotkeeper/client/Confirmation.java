@@ -1,6 +1,6 @@
 package io.slotkeeper.client;
 
-import io.slotkeeper.client.BlockingCommands.Kind;
+import io.slotkeeper.client.WriteConfirmer.BlockingCommands.Kind;
 import io.slotkeeper.core.map.InSyncSet;
 import java.util.LinkedHashSet;
 import java.util.List;

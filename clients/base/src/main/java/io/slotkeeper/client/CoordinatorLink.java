@@ -8,17 +8,20 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.net.http.WebSocketHandshakeException;
+import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
 
 /** Opens the slot map stream, and fetches snapshots, from one coordinator at a time. Methods block. Not thread-safe. */
 final class CoordinatorLink {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
     /**
      * Allows for one lost SYN. A coordinator whose host has disappeared drops packets, and the next coordinator must be
      * reached before commands give up after 5 s.
@@ -31,6 +34,9 @@ final class CoordinatorLink {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int SERVER_ERROR = 500;
+
+    /** The JDK's message for a connection that was closed without an HTTP response. */
+    private static final String NO_HTTP = "header parser received no bytes";
 
     private final Coordinators coordinators;
     private final Duration timeout;
@@ -48,10 +54,6 @@ final class CoordinatorLink {
         Trouble trouble() {
             return trouble;
         }
-    }
-
-    CoordinatorLink(Coordinators coordinators) {
-        this(coordinators, TIMEOUT);
     }
 
     /** Creates a link. The response headers may take up to {@code timeout}, and the whole response twice as long. */
@@ -139,7 +141,7 @@ final class CoordinatorLink {
             if (e.getCause() instanceof WebSocketHandshakeException rejected) {
                 throw refused(coordinator, rejected.getResponse().statusCode(), e);
             }
-            String text = FailureMessages.of(e.getCause());
+            String text = explain(e.getCause());
             throw new RefusedException(new Trouble(coordinator, Trouble.Kind.UNREACHABLE, text), e);
         }
     }
@@ -154,5 +156,25 @@ final class CoordinatorLink {
                         ? new Trouble(coordinator, Trouble.Kind.UNREACHABLE, "not ready (status " + status + ")")
                         : notSlotkeeper(coordinator, "status " + status),
                 cause);
+    }
+
+    /** Turns the exception of a failed request to a coordinator into a short explanation. */
+    static String explain(Throwable failure) {
+        if (failure instanceof HttpTimeoutException) {
+            return "timed out";
+        }
+        if (failure instanceof SSLException) {
+            return "TLS error: " + failure.getMessage();
+        }
+        if (failure instanceof UnresolvedAddressException || failure.getCause() instanceof UnresolvedAddressException) {
+            return "unknown host";
+        }
+        if (failure instanceof ConnectException) {
+            return failure.getMessage() == null ? "connection refused" : failure.getMessage();
+        }
+        if (failure.getMessage() != null && failure.getMessage().contains(NO_HTTP)) {
+            return "no HTTP response; if the coordinator uses TLS, use an https:// address";
+        }
+        return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     }
 }

@@ -52,11 +52,7 @@ public final class ErrorReply {
      * @param message the error reply without the leading {@code -}; may be null
      */
     public static boolean didNotRun(String message) {
-        return message != null
-                && (isTransient(message)
-                        || message.startsWith("MOVED ")
-                        || message.startsWith("ASK ")
-                        || message.startsWith("EXECABORT "));
+        return message != null && (isTransient(message) || isRedirection(message) || message.startsWith("EXECABORT "));
     }
 
     /**
@@ -73,5 +69,10 @@ public final class ErrorReply {
                 && (message.startsWith(DEMOTED)
                         || TRANSIENT_CODES.stream()
                                 .anyMatch(code -> message.equals(code) || message.startsWith(code + " ")));
+    }
+
+    /** Returns whether an error reply is {@code MOVED} or {@code ASK}. */
+    public static boolean isRedirection(String message) {
+        return message.startsWith("MOVED ") || message.startsWith("ASK ");
     }
 }

@@ -29,11 +29,6 @@ final class FrameReader {
         T read() throws IOException;
     }
 
-    /** Parses the value of one field, starting at the parser's current token. */
-    private interface Field {
-        void read(String name) throws IOException;
-    }
-
     private FrameReader(JsonParser json, boolean outside) {
         this.json = json;
         this.outside = outside;
@@ -62,91 +57,71 @@ final class FrameReader {
         }
         try (JsonParser json = JSON.createParser(frame.text())) {
             json.nextToken();
-            return new FrameReader(json, false).ping();
+            FrameReader reader = new FrameReader(json, false);
+            OptionalLong ping = OptionalLong.empty();
+            for (String field = reader.firstField(); field != null; field = reader.nextField()) {
+                if (field.equals("ping")) {
+                    ping = OptionalLong.of(json.getLongValue());
+                } else {
+                    json.skipChildren();
+                }
+            }
+            return ping;
         } catch (IOException e) {
             // A frame without a readable number answers no ping.
             return OptionalLong.empty();
         }
     }
 
-    private OptionalLong ping() throws IOException {
-        var frame = new Object() {
-            OptionalLong ping = OptionalLong.empty();
-        };
-        object(name -> {
-            if (name.equals("ping")) {
-                frame.ping = OptionalLong.of(json.getLongValue());
-            } else {
-                json.skipChildren();
-            }
-        });
-        return frame.ping;
-    }
-
     private SlotFrame frame(String text) throws IOException {
-        var type = new Object() {
-            String name = "";
-            String cause = "";
-            long version = -1;
-            List<Shard> shards = List.of();
-            List<String> removed = List.of();
-        };
-        object(name -> {
-            switch (name) {
-                case "type" -> type.name = text();
-                case "version" -> type.version = scalar().getValueAsLong(-1);
-                case "cause" -> type.cause = text();
-                case "shards" -> type.shards = list(this::shard);
-                case "removedShards" -> type.removed = list(this::text);
+        String type = "";
+        String cause = "";
+        long version = -1;
+        List<Shard> shards = List.of();
+        List<String> removed = List.of();
+        for (String field = firstField(); field != null; field = nextField()) {
+            switch (field) {
+                case "type" -> type = text();
+                case "version" -> version = scalar().getValueAsLong(-1);
+                case "cause" -> cause = text();
+                case "shards" -> shards = list(this::shard);
+                case "removedShards" -> removed = list(this::text);
                 default -> json.skipChildren();
             }
-        });
-        if (type.name.isEmpty() || type.version < 0) {
+        }
+        if (type.isEmpty() || version < 0) {
             throw new IOException("the frame has no type or no version");
         }
-        return new SlotFrame(type.name, type.version, type.cause, type.shards, type.removed, text);
+        return new SlotFrame(type, version, cause, shards, removed, text);
     }
 
     private Shard shard() throws IOException {
-        var shard = new Object() {
-            String id = "";
-            long epoch;
-            SlotSet slots = SlotSet.empty();
-            String state = "";
-            String mode = Shard.CLUSTER;
-            Optional<Node> primary = Optional.empty();
-            List<Node> replicas = List.of();
-            OptionalInt acks = OptionalInt.empty();
-            List<String> inSync = List.of();
-        };
+        String id = "";
+        long epoch = 0;
+        SlotSet slots = SlotSet.empty();
+        String state = "";
+        String mode = Shard.CLUSTER;
+        Optional<Node> primary = Optional.empty();
+        List<Node> replicas = List.of();
+        OptionalInt acks = OptionalInt.empty();
+        List<String> inSync = List.of();
         Set<String> down = new HashSet<>();
-        object(name -> {
-            switch (name) {
-                case "id" -> shard.id = text();
-                case "epoch" -> shard.epoch = scalar().getValueAsLong();
-                case "slots" -> shard.slots = SlotSet.of(list(this::range));
-                case "mode" -> shard.mode = text();
-                case "state" -> shard.state = text();
+        for (String field = firstField(); field != null; field = nextField()) {
+            switch (field) {
+                case "id" -> id = text();
+                case "epoch" -> epoch = scalar().getValueAsLong();
+                case "slots" -> slots = SlotSet.of(list(this::range));
+                case "mode" -> mode = text();
+                case "state" -> state = text();
                 case "primary" ->
-                    shard.primary =
-                            json.currentToken() == JsonToken.VALUE_NULL ? Optional.empty() : Optional.of(node(down));
-                case "replicas" -> shard.replicas = list(() -> node(down));
-                case "acks" -> shard.acks = OptionalInt.of(acks());
-                case "inSync" -> shard.inSync = list(this::text);
+                    primary = json.currentToken() == JsonToken.VALUE_NULL ? Optional.empty() : Optional.of(node(down));
+                case "replicas" -> replicas = list(() -> node(down));
+                case "acks" -> acks = OptionalInt.of(acks());
+                case "inSync" -> inSync = list(this::text);
                 default -> json.skipChildren();
             }
-        });
-        return new Shard(
-                shard.id,
-                shard.epoch,
-                shard.slots,
-                shard.state,
-                shard.primary,
-                shard.replicas,
-                down,
-                shard.mode,
-                shard.acks,
-                Set.copyOf(shard.inSync));
+        }
+        return new Shard(id, epoch, slots, state, primary, replicas, down, mode, acks, Set.copyOf(inSync));
     }
 
     /** Parses {@code acks}. A value below 1 is refused, because {@code WAIT 0} would confirm every write. */
@@ -160,39 +135,38 @@ final class FrameReader {
 
     /** Parses a node, and adds its ID to the set if it is down. */
     private Node node(Set<String> down) throws IOException {
-        var node = new Object() {
-            String id = "";
-            String host = "";
-            int port;
-            String zone = "";
-            String outsideHost = "";
-            int outsidePort;
-            boolean down;
-        };
-        object(name -> {
-            switch (name) {
-                case "id" -> node.id = text();
-                case "host" -> node.host = text();
-                case "port" -> node.port = scalar().getValueAsInt();
-                case "zone" -> node.zone = text();
-                case "down" -> node.down = scalar().getValueAsBoolean();
-                case "outside" ->
-                    object(part -> {
+        String id = "";
+        String host = "";
+        int port = 0;
+        String zone = "";
+        String outsideHost = "";
+        int outsidePort = 0;
+        boolean isDown = false;
+        for (String field = firstField(); field != null; field = nextField()) {
+            switch (field) {
+                case "id" -> id = text();
+                case "host" -> host = text();
+                case "port" -> port = scalar().getValueAsInt();
+                case "zone" -> zone = text();
+                case "down" -> isDown = scalar().getValueAsBoolean();
+                case "outside" -> {
+                    for (String part = firstField(); part != null; part = nextField()) {
                         switch (part) {
-                            case "host" -> node.outsideHost = text();
-                            case "port" -> node.outsidePort = scalar().getValueAsInt();
+                            case "host" -> outsideHost = text();
+                            case "port" -> outsidePort = scalar().getValueAsInt();
                             default -> json.skipChildren();
                         }
-                    });
+                    }
+                }
                 default -> json.skipChildren();
             }
-        });
-        if (node.down) {
-            down.add(node.id);
         }
-        Node known = new Node(node.id, node.host, node.port, node.zone);
-        return outside && !node.outsideHost.isEmpty()
-                ? new Node(node.id, node.outsideHost, node.outsidePort, node.zone, known.address())
+        if (isDown) {
+            down.add(id);
+        }
+        Node known = new Node(id, host, port, zone);
+        return outside && !outsideHost.isEmpty()
+                ? new Node(id, outsideHost, outsidePort, zone, known.address())
                 : known;
     }
 
@@ -219,15 +193,21 @@ final class FrameReader {
         return json;
     }
 
-    private void object(Field field) throws IOException {
+    /** Enters an object, and continues as {@link #nextField}. */
+    private String firstField() throws IOException {
         if (json.currentToken() != JsonToken.START_OBJECT) {
             throw new IOException("expected an object but found " + json.currentToken());
         }
-        while (json.nextToken() == JsonToken.FIELD_NAME) {
-            String name = json.currentName();
+        return nextField();
+    }
+
+    /** Moves to the value of the next field, and returns its name; null at the end of the object. */
+    private String nextField() throws IOException {
+        String name = json.nextFieldName();
+        if (name != null) {
             json.nextToken();
-            field.read(name);
         }
+        return name;
     }
 
     private <T> List<T> list(Value<T> value) throws IOException {

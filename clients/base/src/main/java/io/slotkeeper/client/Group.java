@@ -30,7 +30,7 @@ public record Group(String name) {
 
     /** Returns the primary to which commands go, or empty during a failover. */
     public Optional<Node> servingPrimary(SlotMap map) {
-        return in(map).filter(shard -> !shard.failingOver()).flatMap(Shard::primary);
+        return in(map).flatMap(Shard::servingPrimary);
     }
 
     /** Explains why a map has no {@link #servingPrimary}. */

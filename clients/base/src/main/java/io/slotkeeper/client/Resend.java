@@ -1,8 +1,9 @@
 package io.slotkeeper.client;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Selects the commands that an adapter retries when their outcome is unknown.
@@ -39,37 +40,6 @@ public enum Resend {
     /** Retries every command, for at-least-once execution. An {@code INCR} may then count twice. */
     EVERYTHING;
 
-    private static final Set<String> REPEATABLE_WRITES = Set.of(
-            "SET",
-            "SETEX",
-            "PSETEX",
-            "MSET",
-            "SETBIT",
-            "SETRANGE",
-            "DEL",
-            "UNLINK",
-            "EXPIRE",
-            "PEXPIRE",
-            "EXPIREAT",
-            "PEXPIREAT",
-            "PERSIST",
-            "HSET",
-            "HMSET",
-            "HDEL",
-            "SADD",
-            "SREM",
-            "ZADD",
-            "ZREM",
-            "ZREMRANGEBYSCORE",
-            "ZREMRANGEBYLEX",
-            "GEOADD",
-            "PFADD",
-            "PFMERGE",
-            "LSET",
-            "XREADGROUP",
-            "XACK",
-            "JSON.SET");
-
     /** With one of these options, a second execution has a different effect or a misleading reply. */
     private static final Set<String> NON_IDEMPOTENT_OPTIONS =
             Set.of("NX", "XX", "GET", "GT", "LT", "INCR", "IFEQ", "IFNE", "IFDEQ", "IFDNE");
@@ -79,18 +49,23 @@ public enum Resend {
      *
      * @param command the command name, in upper or lower case
      * @param readOnly whether the command is read-only
-     * @param hasArgument tests whether the command has an argument, at any position, that equals the given upper-case
-     *     word when case is ignored
+     * @param arguments the command's encoded arguments
      */
-    public boolean allows(String command, boolean readOnly, Predicate<String> hasArgument) {
+    public boolean allows(String command, boolean readOnly, Stream<byte[]> arguments) {
         return switch (this) {
             case NOTHING -> false;
             case READS -> readOnly;
             case REPEATABLE ->
                 readOnly
-                        || (REPEATABLE_WRITES.contains(command.toUpperCase(Locale.ROOT))
-                                && NON_IDEMPOTENT_OPTIONS.stream().noneMatch(hasArgument));
+                        || (CommandNames.REPEATABLE_WRITES.contains(command.toUpperCase(Locale.ROOT))
+                                && arguments.noneMatch(Resend::isNonIdempotentOption));
             case EVERYTHING -> true;
         };
+    }
+
+    private static boolean isNonIdempotentOption(byte[] argument) {
+        return NON_IDEMPOTENT_OPTIONS.stream()
+                .anyMatch(word -> argument.length == word.length()
+                        && word.equalsIgnoreCase(new String(argument, StandardCharsets.US_ASCII)));
     }
 }

@@ -130,6 +130,11 @@ public final class SlotMapSubscription implements AutoCloseable {
         return now.map() == known ? now.awaitNext() : CompletableFuture.completedFuture(now.map());
     }
 
+    /** Like {@link #after(SlotMap)}, but the future completes with the known map once the given time has passed. */
+    public CompletableFuture<SlotMap> after(SlotMap known, long atMostMillis) {
+        return after(known).completeOnTimeout(known, atMostMillis, TimeUnit.MILLISECONDS);
+    }
+
     /**
      * Waits until the first map has arrived. Returns immediately if there already is one.
      *

@@ -193,6 +193,6 @@ final class StreamConnection implements WebSocket.Listener {
 
     @Override
     public void onError(WebSocket from, Throwable error) {
-        end(FailureMessages.of(error));
+        end(CoordinatorLink.explain(error));
     }
 }

@@ -3,6 +3,7 @@ package io.slotkeeper.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -37,7 +38,7 @@ class RetryPolicyTest {
             boolean allowed = resend.allows(
                     words.get(0),
                     READS.contains(words.get(0)),
-                    option -> words.stream().anyMatch(option::equalsIgnoreCase));
+                    words.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)));
             assertThat(allowed).as("%s with %s", command, resend).isEqualTo(resend.compareTo(first) >= 0);
         }
     }

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
+import org.springframework.data.redis.connection.RedisConfiguration;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionProvider;
 import org.springframework.util.StringUtils;
@@ -87,7 +89,7 @@ final class FollowingConnectionFactory extends LettuceConnectionFactory {
     }
 
     private RedisURI uri(String host, int port) {
-        return RedisUris.of(host, port, getClientConfiguration(), getClusterConfiguration());
+        return uriOf(host, port, getClientConfiguration(), getClusterConfiguration());
     }
 
     private ClusterClientOptions clientOptions() {
@@ -123,5 +125,26 @@ final class FollowingConnectionFactory extends LettuceConnectionFactory {
                 return connection;
             });
         }
+    }
+
+    /** Turns Spring's configuration into Lettuce's URI, as Spring's factory does in private methods. */
+    static <C extends RedisConfiguration & RedisConfiguration.WithAuthentication> RedisURI uriOf(
+            String host, int port, LettuceClientConfiguration client, C servers) {
+        RedisURI.Builder uri = RedisURI.Builder.redis(host, port)
+                .withSsl(client.isUseSsl())
+                .withVerifyPeer(client.getVerifyMode())
+                .withStartTls(client.isStartTls())
+                .withTimeout(client.getCommandTimeout());
+        client.getClientName().ifPresent(uri::withClientName);
+        Optional<char[]> password = servers.getPassword().toOptional();
+        if (StringUtils.hasText(servers.getUsername())) {
+            uri.withAuthentication(servers.getUsername(), password.orElseGet(() -> new char[0]));
+        } else {
+            password.ifPresent(uri::withPassword);
+        }
+        client.getRedisCredentialsProviderFactory()
+                .map(factory -> factory.createCredentialsProvider(servers))
+                .ifPresent(uri::withAuthentication);
+        return uri.build();
     }
 }

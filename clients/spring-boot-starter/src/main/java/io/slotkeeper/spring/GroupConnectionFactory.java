@@ -39,7 +39,8 @@ final class GroupConnectionFactory extends LettuceConnectionFactory {
     @Override
     protected AbstractRedisClient createClient() {
         new Group(getHostName()).require(slots, properties.startupTimeout());
-        RedisURI uri = RedisUris.of(getHostName(), getPort(), getClientConfiguration(), getStandaloneConfiguration());
+        RedisURI uri = FollowingConnectionFactory.uriOf(
+                getHostName(), getPort(), getClientConfiguration(), getStandaloneConfiguration());
         uri.setDatabase(getDatabase());
         FollowingGroupClient client = getClientConfiguration()
                 .getClientResources()

@@ -2,18 +2,25 @@ package io.slotkeeper.spring;
 
 import io.slotkeeper.client.SlotMapSubscription;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
@@ -27,7 +34,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
             "org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration",
             "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration"
         })
-@Conditional(OnCoordinatorsCondition.class)
+@Conditional(SlotkeeperAutoConfiguration.OnCoordinatorsCondition.class)
 @EnableConfigurationProperties(SlotkeeperProperties.class)
 public class SlotkeeperAutoConfiguration {
     /** Spring Boot's own annotation for this condition is in a different package in versions 3 and 4. */
@@ -79,6 +86,19 @@ public class SlotkeeperAutoConfiguration {
         SlotkeeperMetrics slotkeeperMetrics(
                 SlotMapSubscription slots, ObjectProvider<ConnectionFactoryReplacer> replacer) {
             return new SlotkeeperMetrics(slots, Optional.ofNullable(replacer.getIfAvailable()));
+        }
+    }
+
+    /** Matches if {@code slotkeeper.coordinators} is not empty. {@code ConditionalOnProperty} would miss a YAML list. */
+    static final class OnCoordinatorsCondition extends SpringBootCondition {
+        @Override
+        public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            List<String> coordinators = Binder.get(context.getEnvironment())
+                    .bind("slotkeeper.coordinators", Bindable.listOf(String.class))
+                    .orElse(List.of());
+            return coordinators.isEmpty()
+                    ? ConditionOutcome.noMatch("slotkeeper.coordinators is not set")
+                    : ConditionOutcome.match("slotkeeper.coordinators is set");
         }
     }
 }

@@ -7,6 +7,7 @@ import io.slotkeeper.client.Shard;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +32,16 @@ class ClusterHealthTest {
         Node primary = new Node("a", "127.0.0.1", 7000, "");
         Node replica = new Node("b", "127.0.0.1", 7001, "");
         Shard shard = new Shard(
-                "s1", 1, SlotSet.parse("0-16383"), "active", Optional.of(primary), List.of(replica), Set.of(down));
+                "s1",
+                1,
+                SlotSet.parse("0-16383"),
+                "active",
+                Optional.of(primary),
+                List.of(replica),
+                Set.of(down),
+                "cluster",
+                OptionalInt.empty(),
+                Set.of());
         return ClusterHealth.of(connected, 1, List.of(shard));
     }
 }

@@ -2,6 +2,7 @@ package io.slotkeeper.client.jedis;
 
 import io.slotkeeper.client.Confirmation;
 import io.slotkeeper.client.ErrorReply;
+import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.client.TransactionState;
@@ -46,6 +47,12 @@ final class ConfirmingConnection extends Connection {
 
     /** What the connections of one client share. */
     record Settings(WriteConfirmer confirmer, SlotMapSubscription slots, Duration retryTimeout) {
+        /** Returns empty if the policy does not confirm writes. */
+        static Optional<Settings> of(SlotMapSubscription slots, RetryPolicy policy) {
+            return WriteConfirmer.of(slots, policy)
+                    .map(confirmer -> new Settings(confirmer, slots, policy.retryTimeout()));
+        }
+
         Connection connect(HostAndPort address, JedisClientConfig config) {
             Connection connection = new ConfirmingConnection(address, config, this);
             if (JedisVersion.HAS_TOKEN_AUTHENTICATION) {

@@ -73,6 +73,6 @@ public record JedisGroupAdapter(
      * @throws IllegalStateException if no map arrives, or the map lacks the group
      */
     public UnifiedJedis build() {
-        return GroupClients.create(this);
+        return GroupExecutor.createClient(this);
     }
 }

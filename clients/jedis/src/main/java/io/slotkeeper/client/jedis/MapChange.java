@@ -35,13 +35,8 @@ record MapChange(SlotMap before, SlotMap after) {
     Set<HostAndPort> abandoned() {
         return Stream.concat(
                         after.primariesLostSince(before).stream().map(MapChange::addressOf),
-                        onlyIn(before, after, MapChange::servingNodes).stream())
+                        onlyIn(before, after, Shard::servingNodes).stream())
                 .collect(Collectors.toSet());
-    }
-
-    /** Returns the primary, which no other node can stand in for, and the replicas that are not down. */
-    static Stream<Node> servingNodes(Shard shard) {
-        return Stream.concat(shard.primary().stream(), shard.liveReplicas().stream());
     }
 
     static HostAndPort addressOf(Node node) {

@@ -10,8 +10,6 @@ import redis.clients.jedis.StaticCommandFlagsRegistry;
 
 /** Recognizes the commands that change nothing. An unknown command counts as a write. */
 final class ReadOnlyCommands {
-    /** The read-only commands for Jedis before 7.1, which does not know the flags of commands. */
-    static final Set<String> BUILT_IN = CommandNames.READS;
 
     /** Commands that change nothing but lack the read-only flag, which Redis gives only to commands that read data. */
     private static final Set<String> HARMLESS = Set.of("PING", "ECHO", "INFO", "TIME");
@@ -20,8 +18,9 @@ final class ReadOnlyCommands {
 
     static boolean contains(CommandArguments command) {
         String name = nameOf(command);
+        // Jedis before 7.1 does not know the flags of commands.
         return HARMLESS.contains(name)
-                || (JedisVersion.HAS_COMMAND_FLAGS ? Flags.isReadOnly(command) : BUILT_IN.contains(name));
+                || (JedisVersion.HAS_COMMAND_FLAGS ? Flags.isReadOnly(command) : CommandNames.READS.contains(name));
     }
 
     /** Returns the command's name in upper case. */

@@ -3,14 +3,15 @@ package io.slotkeeper.client.jedis;
 import io.slotkeeper.client.ErrorReply;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMap;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.exceptions.JedisAskDataException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -201,32 +202,15 @@ final class RetryingExecutor extends ClusterCommandExecutor {
     }
 
     private static void requireRepeatable(RetryPolicy policy, CommandArguments arguments, JedisException broken) {
-        if (!mayRunTwice(policy, arguments)) {
+        String name = ReadOnlyCommands.nameOf(arguments);
+        Stream<byte[]> raw =
+                StreamSupport.stream(arguments.spliterator(), false).map(Rawable::getRaw);
+        if (policy.mustConfirm(name) || !policy.resend().allows(name, ReadOnlyCommands.contains(arguments), raw)) {
             throw new OutcomeUnknownException(
                     "the connection broke before the reply to " + arguments.getCommand()
                             + " arrived: the command may or may not have run",
                     broken);
         }
-    }
-
-    private static boolean mayRunTwice(RetryPolicy policy, CommandArguments arguments) {
-        String name = ReadOnlyCommands.nameOf(arguments);
-        return !policy.mustConfirm(name)
-                && policy.resend()
-                        .allows(name, ReadOnlyCommands.contains(arguments), word -> hasArgument(arguments, word));
-    }
-
-    private static boolean hasArgument(CommandArguments arguments, String word) {
-        for (var argument : arguments) {
-            byte[] raw = argument.getRaw();
-            if (raw.length == word.length()
-                    && new String(raw, StandardCharsets.ISO_8859_1)
-                            .toUpperCase(Locale.ROOT)
-                            .equals(word)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private Connection connect(int slot, JedisRedirectionException redirection, RetryWait retryWait) {

@@ -6,8 +6,6 @@ import io.slotkeeper.client.Node;
 import io.slotkeeper.client.Shard;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
-import io.slotkeeper.client.WriteConfirmer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -36,8 +34,6 @@ import redis.clients.jedis.util.SafeEncoder;
  */
 final class SlotMapConnectionProvider extends ClusterConnectionProvider {
     private final SlotMapSubscription slots;
-    private final Duration retryTimeout;
-    private final String zone;
     private final JedisAdapter adapter;
     private final Optional<ConfirmingConnection.Settings> confirming;
     /**
@@ -58,11 +54,8 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
     SlotMapConnectionProvider(JedisAdapter adapter) {
         super(adapter.nodes(), adapter.config(), adapter.pool());
         this.slots = adapter.slots();
-        this.retryTimeout = adapter.policy().retryTimeout();
-        this.zone = adapter.zone();
         this.adapter = adapter;
-        this.confirming = WriteConfirmer.of(slots, adapter.policy())
-                .map(confirmer -> new ConfirmingConnection.Settings(confirmer, slots, retryTimeout));
+        this.confirming = ConfirmingConnection.Settings.of(slots, adapter.policy());
         slots.expect(fetchNodeIds());
         slots.addListener(mapListener);
         onMap(slots.map());
@@ -97,7 +90,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
     }
 
     RetryWait retryWait() {
-        return new RetryWait(slots, retryTimeout);
+        return new RetryWait(slots, adapter.policy().retryTimeout());
     }
 
     private NodePool poolOf(HostAndPort address) {
@@ -196,10 +189,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
                 : JedisInternals.NO_SLOT;
         Optional<Node> primary = slot == JedisInternals.NO_SLOT
                 ? Optional.empty()
-                : slots.map()
-                        .shardOf(slot)
-                        .filter(shard -> !shard.failingOver())
-                        .flatMap(Shard::primary);
+                : slots.map().shardOf(slot).flatMap(Shard::servingPrimary);
         return primary.isPresent() ? poolOf(addressOf(primary.get())).batcher() : super.getConnection(command);
     }
 
@@ -238,7 +228,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
         }
         List<Node> replicas = new ArrayList<>(shard.get().liveReplicas());
         Collections.shuffle(replicas);
-        replicas.sort(Comparator.comparing(replica -> !replica.zone().equals(zone)));
+        replicas.sort(Comparator.comparing(replica -> !replica.zone().equals(adapter.zone())));
         for (Node replica : replicas) {
             try {
                 return getConnection(addressOf(replica));
@@ -282,7 +272,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
     @Override
     public Map<String, ConnectionPool> getNodes() {
         return usePushedMap()
-                ? pools(slots.map().shards().stream().flatMap(MapChange::servingNodes))
+                ? pools(slots.map().shards().stream().flatMap(Shard::servingNodes))
                 : own(super.getNodes());
     }
 
@@ -347,12 +337,8 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
             poolOf(node).onDown();
             dropIdle(node);
         }
-        for (HostAndPort node : change.noLongerDown()) {
-            existingPool(node).ifPresent(NodePool::onAvailable);
-        }
-        for (HostAndPort node : change.promoted()) {
-            existingPool(node).ifPresent(NodePool::onAvailable);
-        }
+        Stream.concat(change.noLongerDown().stream(), change.promoted().stream())
+                .forEach(node -> existingPool(node).ifPresent(NodePool::onAvailable));
         closePoolsExcept(Stream.concat(lastMap.nodes(), map.nodes()));
         lastMap = map;
     }

@@ -2,6 +2,7 @@ package io.slotkeeper.client.jedis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.client.CommandNames;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.CommandArguments;
@@ -12,7 +13,7 @@ class ReadOnlyCommandsTest {
 
     @Test
     void theListForOldReleasesHasOnlyCommandsThatJedisFlagsAsReadOnly() {
-        assertThat(ReadOnlyCommands.BUILT_IN)
+        assertThat(CommandNames.READS)
                 .allMatch(name -> ReadOnlyCommands.contains(command(name).add(SUBCOMMANDS.getOrDefault(name, "k"))));
     }
 

@@ -19,10 +19,7 @@ final class Commands {
 
     /** Returns whether a command may be sent again although it may already have run. */
     static boolean mayRunTwice(RedisCommand<?, ?, ?> command, Resend resend) {
-        String name = name(command);
-        List<byte[]> arguments = arguments(command);
-        return resend.allows(
-                name, isReadOnly(command), word -> arguments.stream().anyMatch(argument -> matches(argument, word)));
+        return resend.allows(name(command), isReadOnly(command), arguments(command).stream());
     }
 
     /** Returns whether a command is {@code CLUSTER INFO}, which health checks send to an arbitrary node. */
@@ -30,7 +27,7 @@ final class Commands {
         return command.getType() == CommandType.CLUSTER
                 && command.getArgs() != null
                 && command.getArgs().count() == 1
-                && matches(arguments(command).get(0), "INFO");
+                && new String(arguments(command).getFirst(), StandardCharsets.US_ASCII).equalsIgnoreCase("INFO");
     }
 
     /**
@@ -67,11 +64,6 @@ final class Commands {
         return ReadOnlyCommands.isReadOnlyCommand(command.getType())
                 || command.getType() == CommandType.PING
                 || isClusterInfo(command);
-    }
-
-    private static boolean matches(byte[] argument, String word) {
-        return argument.length == word.length()
-                && word.equalsIgnoreCase(new String(argument, StandardCharsets.US_ASCII));
     }
 
     /** Reads the next bulk string: {@code $LENGTH\r\nBYTES\r\n}. */

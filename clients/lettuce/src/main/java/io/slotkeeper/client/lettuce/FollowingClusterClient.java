@@ -12,6 +12,7 @@ import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
 import io.lettuce.core.cluster.pubsub.StatefulRedisClusterPubSubConnection;
 import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.json.JsonParser;
+import io.lettuce.core.models.role.RedisNodeDescription;
 import io.lettuce.core.protocol.PushHandler;
 import io.lettuce.core.resource.ClientResources;
 import io.slotkeeper.client.ClusterModeCheck;
@@ -20,9 +21,12 @@ import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.client.WriteConfirmer;
+import io.slotkeeper.client.lettuce.ShardSubscriptions.UnsubscribedChannels;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -30,9 +34,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,32 +78,22 @@ public final class FollowingClusterClient extends RedisClusterClient implements 
     private static final long DISCOVERY_TIMEOUT_MILLIS = 1000;
 
     private final SlotMapSubscription slots;
-    private final RetryPolicy policy;
-    private final PartitionConverter feed;
-    private final UnsubscribedChannels unsubscribed;
+    final ClientState state;
+    final PartitionConverter feed;
+    final UnsubscribedChannels unsubscribed;
     private final List<ShardSubscriptions<?, ?>> subscriptions = new CopyOnWriteArrayList<>();
-    private final Optional<ClientResources> owned;
-    private final TopologyUpdater topology;
+    final TopologyUpdater topology;
     private final Consumer<SlotMap> mapListener;
     private final Future<?> preconnectTask;
-    private final LongAdder retries = new LongAdder();
-    private final LongAdder unknownOutcomes = new LongAdder();
     private volatile boolean shutDown;
     /** The latest topology query to the nodes. While a map is pushed, a single query is enough. */
     private final AtomicReference<CompletableFuture<Partitions>> discovery = new AtomicReference<>();
 
-    private FollowingClusterClient(
-            SlotMapSubscription slots,
-            ClientResources resources,
-            Optional<ClientResources> owned,
-            UnsubscribedChannels unsubscribed,
-            List<RedisURI> nodes,
-            RetryPolicy policy) {
-        super(resources, nodes);
-        this.unsubscribed = unsubscribed;
-        this.owned = owned;
-        this.slots = slots;
-        this.policy = policy;
+    private FollowingClusterClient(ClientState state, ChannelHandlers handlers, List<RedisURI> nodes) {
+        super(state.derive(handlers).build(), nodes);
+        this.state = state;
+        this.slots = state.slots;
+        this.unsubscribed = handlers.unsubscribed;
         this.feed = new PartitionConverter(nodes.get(0));
         this.topology = new TopologyUpdater(this, slots, feed);
         this.mapListener = map -> topology.applyLatestMap();
@@ -122,10 +116,7 @@ public final class FollowingClusterClient extends RedisClusterClient implements 
      * @throws IllegalStateException if Lettuce is older than 6.6, or the slot map shows servers without cluster mode
      */
     public static FollowingClusterClient create(SlotMapSubscription slots, List<RedisURI> nodes, RetryPolicy policy) {
-        LettuceVersion.check();
-        MODE.requireCluster(slots.map());
-        ClientResources own = ClientResources.create();
-        return create(slots, own, Optional.of(own), nodes, policy);
+        return create(slots, Optional.empty(), nodes, policy);
     }
 
     /**
@@ -140,43 +131,26 @@ public final class FollowingClusterClient extends RedisClusterClient implements 
      */
     public static FollowingClusterClient create(
             SlotMapSubscription slots, ClientResources resources, List<RedisURI> nodes, RetryPolicy policy) {
-        LettuceVersion.check();
-        MODE.requireCluster(slots.map());
-        return create(slots, resources, Optional.empty(), nodes, policy);
+        return create(slots, Optional.of(resources), nodes, policy);
     }
 
     private static FollowingClusterClient create(
-            SlotMapSubscription slots,
-            ClientResources resources,
-            Optional<ClientResources> owned,
-            List<RedisURI> nodes,
-            RetryPolicy policy) {
+            SlotMapSubscription slots, Optional<ClientResources> shared, List<RedisURI> nodes, RetryPolicy policy) {
+        LettuceVersion.check();
+        MODE.requireCluster(slots.map());
+        ClientState state = new ClientState(slots, policy, shared);
         ChannelHandlers handlers =
-                new ChannelHandlers(resources.nettyCustomizer(), slots, WriteConfirmer.of(slots, policy));
-        ClientResources derived = DerivedResources.builder(resources, handlers).build();
-        FollowingClusterClient client =
-                new FollowingClusterClient(slots, derived, owned, handlers.unsubscribed(), nodes, policy);
+                new ChannelHandlers(state.resources.nettyCustomizer(), slots, WriteConfirmer.of(slots, policy));
+        FollowingClusterClient client = new FollowingClusterClient(state, handlers, nodes);
         handlers.onConnectFailure(client.topology::onConnectFailure);
         slots.addListener(client.mapListener);
         client.topology.applyLatestMap();
         return client;
     }
 
-    SlotMapSubscription slots() {
-        return slots;
-    }
-
-    UnsubscribedChannels unsubscribed() {
-        return unsubscribed;
-    }
-
-    boolean isExcluded(Node node) {
-        return feed.isExcluded(node);
-    }
-
     @Override
     public RetryPolicy policy() {
-        return policy;
+        return state.policy;
     }
 
     boolean isShutDown() {
@@ -188,23 +162,14 @@ public final class FollowingClusterClient extends RedisClusterClient implements 
         subscriptions.forEach(channels -> channels.onMap(slots.map()));
     }
 
-    void onRetry() {
-        retries.increment();
-        topology.discoverIfNoMapIsPushed();
-    }
-
-    void onUnknownOutcome() {
-        unknownOutcomes.increment();
-    }
-
     @Override
     public long retryCount() {
-        return retries.sum();
+        return state.retries.sum();
     }
 
     @Override
     public long unknownOutcomeCount() {
-        return unknownOutcomes.sum();
+        return state.unknownOutcomes.sum();
     }
 
     /** Keeps a connection open to each replica, so that a newly promoted primary can be used immediately. */
@@ -336,6 +301,37 @@ public final class FollowingClusterClient extends RedisClusterClient implements 
         slots.removeListener(mapListener);
         preconnectTask.cancel(false);
         return super.shutdownAsync(quietPeriod, timeout, unit)
-                .thenCompose(none -> DerivedResources.shutdown(getResources(), owned, quietPeriod, timeout, unit));
+                .thenCompose(none -> state.shutdown(getResources(), quietPeriod, timeout, unit));
+    }
+
+    /** A read preference that moves the nodes in one zone to the front of another preference's selection. Thread-safe. */
+    private static final class ZoneReads extends ReadFrom {
+        private final SlotMapSubscription slots;
+        private final String zone;
+        private final ReadFrom candidates;
+
+        ZoneReads(SlotMapSubscription slots, String zone, ReadFrom candidates) {
+            this.slots = slots;
+            this.zone = zone;
+            this.candidates = candidates;
+        }
+
+        @Override
+        public List<RedisNodeDescription> select(Nodes nodes) {
+            Set<String> near = slots.map()
+                    .nodes()
+                    .filter(node -> node.zone().equals(zone))
+                    .map(Node::address)
+                    .collect(Collectors.toSet());
+            return candidates.select(nodes).stream()
+                    .sorted(Comparator.comparing((RedisNodeDescription node) -> !near.contains(
+                            node.getUri().getHost() + ":" + node.getUri().getPort())))
+                    .toList();
+        }
+
+        @Override
+        protected boolean isOrderSensitive() {
+            return true;
+        }
     }
 }

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 
 /**
  * A Lettuce {@link RedisClient} for a group of servers without cluster mode. Its connections go to the primary that the
@@ -46,25 +45,14 @@ public final class FollowingGroupClient extends RedisClient implements Following
     private static final Delay RECONNECT_DELAY =
             Delay.exponential(Duration.ZERO, Duration.ofMillis(100), 2, TimeUnit.MILLISECONDS);
 
-    private final SlotMapSubscription slots;
-    private final RetryPolicy policy;
+    private final ClientState state;
     private final PrimaryChannels primaryChannels;
-    private final Optional<ClientResources> owned;
-    private final LongAdder retries = new LongAdder();
-    private final LongAdder unknownOutcomes = new LongAdder();
 
     private FollowingGroupClient(
-            SlotMapSubscription slots,
-            ClientResources derived,
-            Optional<ClientResources> owned,
-            PrimaryChannels primaryChannels,
-            RedisURI uri,
-            RetryPolicy policy) {
+            ClientState state, ClientResources derived, PrimaryChannels primaryChannels, RedisURI uri) {
         super(derived, uri);
-        this.slots = slots;
-        this.owned = owned;
+        this.state = state;
         this.primaryChannels = primaryChannels;
-        this.policy = policy;
     }
 
     /**
@@ -98,55 +86,42 @@ public final class FollowingGroupClient extends RedisClient implements Following
         }
         Group group = new Group(uri.getHost());
         group.require(slots, policy.retryTimeout());
-        ClientResources resources = shared.orElseGet(ClientResources::create);
-        PrimaryChannels primaryChannels = new PrimaryChannels(slots, group, resources);
-        ClientResources derived = DerivedResources.builder(
-                        resources, new ChannelHandlers(primaryChannels, slots, WriteConfirmer.of(slots, policy)))
+        ClientState state = new ClientState(slots, policy, shared);
+        PrimaryChannels primaryChannels = new PrimaryChannels(slots, group, state.resources);
+        ClientResources derived = state.derive(
+                        new ChannelHandlers(primaryChannels, slots, WriteConfirmer.of(slots, policy)))
                 .socketAddressResolver(primaryChannels)
                 .reconnectDelay(RECONNECT_DELAY)
                 .build();
         slots.addListener(primaryChannels);
-        Optional<ClientResources> owned = shared.isPresent() ? Optional.empty() : Optional.of(resources);
-        return new FollowingGroupClient(slots, derived, owned, primaryChannels, uri, policy);
-    }
-
-    SlotMapSubscription slots() {
-        return slots;
-    }
-
-    void onRetry() {
-        retries.increment();
-    }
-
-    void onUnknownOutcome() {
-        unknownOutcomes.increment();
+        return new FollowingGroupClient(state, derived, primaryChannels, uri);
     }
 
     @Override
     public RetryPolicy policy() {
-        return policy;
+        return state.policy;
     }
 
     @Override
     public long retryCount() {
-        return retries.sum();
+        return state.retries.sum();
     }
 
     @Override
     public long unknownOutcomeCount() {
-        return unknownOutcomes.sum();
+        return state.unknownOutcomes.sum();
     }
 
     @Override
     protected <K, V> StatefulRedisConnectionImpl<K, V> newStatefulRedisConnection(
             RedisChannelWriter writer, PushHandler pushes, RedisCodec<K, V> codec, Duration timeout) {
-        return new GroupConnection<>(this, writer, pushes, codec, timeout);
+        return new GroupConnection<>(state, getOptions(), writer, pushes, codec, timeout);
     }
 
     @Override
     public CompletableFuture<Void> shutdownAsync(long quietPeriod, long timeout, TimeUnit unit) {
-        slots.removeListener(primaryChannels);
+        state.slots.removeListener(primaryChannels);
         return super.shutdownAsync(quietPeriod, timeout, unit)
-                .thenCompose(none -> DerivedResources.shutdown(getResources(), owned, quietPeriod, timeout, unit));
+                .thenCompose(none -> state.shutdown(getResources(), quietPeriod, timeout, unit));
     }
 }

@@ -1,24 +1,22 @@
 package io.slotkeeper.client.lettuce;
 
+import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisChannelWriter;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.StatefulRedisConnectionImpl;
 import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.protocol.PushHandler;
 import io.lettuce.core.protocol.RedisCommand;
-import io.slotkeeper.client.RetryPolicy;
-import io.slotkeeper.client.SlotMap;
+import io.slotkeeper.client.lettuce.RetryingCommand.Retrier;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A connection to the primary of a group. It wraps each command in a {@link RetryingCommand}, unless the command is part
  * of a {@link Transaction}. Thread-safe, but a transaction needs the connection for itself, as always in Lettuce.
  */
 final class GroupConnection<K, V> extends StatefulRedisConnectionImpl<K, V> {
-    private final FollowingGroupClient client;
+    private final ClientState shared;
     private final ManualFlush manualFlush;
     private volatile boolean autoFlush = true;
     private volatile Transaction transaction;
@@ -27,16 +25,17 @@ final class GroupConnection<K, V> extends StatefulRedisConnectionImpl<K, V> {
     private volatile Retries retries = new Retries();
 
     GroupConnection(
-            FollowingGroupClient client,
+            ClientState shared,
+            ClientOptions options,
             RedisChannelWriter writer,
             PushHandler pushes,
             RedisCodec<K, V> codec,
             Duration timeout) {
-        super(writer, pushes, codec, timeout, client.getOptions().getJsonParser());
-        this.client = client;
-        this.manualFlush = new ManualFlush(
-                this::isClosed, writer::flushCommands, client.getResources().eventExecutorGroup());
-        this.transaction = new Transaction(client::onUnknownOutcome);
+        super(writer, pushes, codec, timeout, options.getJsonParser());
+        this.shared = shared;
+        this.manualFlush =
+                new ManualFlush(this::isClosed, writer::flushCommands, shared.resources.eventExecutorGroup());
+        this.transaction = new Transaction(shared.unknownOutcomes::increment);
     }
 
     @Override
@@ -48,7 +47,7 @@ final class GroupConnection<K, V> extends StatefulRedisConnectionImpl<K, V> {
         Transaction current = transaction;
         boolean inMulti = isMulti();
         if (name.equals("EXEC") || name.equals("DISCARD") || (name.equals("UNWATCH") && !inMulti)) {
-            transaction = new Transaction(client::onUnknownOutcome);
+            transaction = new Transaction(shared.unknownOutcomes::increment);
         }
         if (inMulti || name.equals("MULTI") || name.equals("WATCH")) {
             return current.add(command, super::preProcessCommand);
@@ -76,9 +75,10 @@ final class GroupConnection<K, V> extends StatefulRedisConnectionImpl<K, V> {
     }
 
     private final class Retries implements Retrier<K, V> {
+
         @Override
-        public RetryPolicy policy() {
-            return client.policy();
+        public ClientState state() {
+            return shared;
         }
 
         @Override
@@ -88,13 +88,7 @@ final class GroupConnection<K, V> extends StatefulRedisConnectionImpl<K, V> {
 
         @Override
         public <T> void dispatchLater(RetryingCommand<K, V, T> command, long backoffMillis) {
-            client.onRetry();
-            SlotMap known = client.slots().map();
-            CompletableFuture<Void> _ = client.slots()
-                    .after(known)
-                    .completeOnTimeout(known, backoffMillis, TimeUnit.MILLISECONDS)
-                    .thenRunAsync(
-                            () -> dispatchAgain(command), client.getResources().eventExecutorGroup());
+            shared.retryLater(backoffMillis, () -> dispatchAgain(command));
         }
 
         /** Bypasses {@code dispatch}, which would add the command to an open transaction. */
@@ -105,11 +99,6 @@ final class GroupConnection<K, V> extends StatefulRedisConnectionImpl<K, V> {
             } else if (!command.isFinished()) {
                 getChannelWriter().write(command);
             }
-        }
-
-        @Override
-        public void onUnknownOutcome() {
-            client.onUnknownOutcome();
         }
     }
 }

@@ -5,9 +5,13 @@ import io.lettuce.core.RedisException;
 import io.lettuce.core.StatefulRedisConnectionImpl;
 import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.json.JsonParser;
+import io.lettuce.core.protocol.DefaultEndpoint;
 import io.lettuce.core.protocol.PushHandler;
 import io.lettuce.core.protocol.RedisCommand;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -70,5 +74,41 @@ class NodeConnection<K, V> extends StatefulRedisConnectionImpl<K, V> {
             }
         }
         return super.closeAsync();
+    }
+
+    /**
+     * Stands in for a {@link NodeConnection} that could not be opened, so that another node can still answer
+     * {@code CLUSTER INFO}. Every other command fails with the connection error. Thread-safe; holds no resources.
+     */
+    static final class UnreachableNode<K, V> extends NodeConnection<K, V> {
+        private final Throwable failure;
+
+        UnreachableNode(
+                DefaultEndpoint unconnected,
+                RedisCodec<K, V> codec,
+                Duration timeout,
+                Supplier<JsonParser> json,
+                Throwable failure) {
+            super(unconnected, unconnected, codec, timeout, json);
+            this.failure = failure;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return false;
+        }
+
+        @Override
+        <T> RedisCommand<K, V, T> sendToNode(RedisCommand<K, V, T> command) {
+            command.completeExceptionally(failure);
+            return command;
+        }
+
+        @Override
+        public Collection<RedisCommand<K, V, ?>> dispatch(Collection<? extends RedisCommand<K, V, ?>> commands) {
+            List<RedisCommand<K, V, ?>> dispatched = new ArrayList<>(commands.size());
+            commands.forEach(command -> dispatched.add(dispatch(command)));
+            return dispatched;
+        }
     }
 }

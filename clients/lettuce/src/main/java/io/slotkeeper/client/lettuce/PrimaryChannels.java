@@ -16,6 +16,7 @@ import io.slotkeeper.client.Group;
 import io.slotkeeper.client.Node;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.lettuce.Transaction.Guard;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Map;
@@ -82,7 +83,7 @@ final class PrimaryChannels extends SocketAddressResolver implements NettyCustom
         original.nettyCustomizer().afterChannelInitialized(channel);
         ChannelHandlerContext commands = channel.pipeline().context(CommandHandler.class);
         if (commands != null) {
-            channel.pipeline().addAfter(commands.name(), "slotkeeper-transactions", new TransactionGuard());
+            channel.pipeline().addAfter(commands.name(), "slotkeeper-transactions", new Guard());
             channel.pipeline().addAfter(commands.name(), "slotkeeper-primary", new Registration());
         }
     }

@@ -61,7 +61,7 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     public CommandOutput<K, V, T> getOutput() {
         outputTaken = true;
         CommandOutput<K, V, T> output = super.getOutput();
-        if (output != null && output.hasError() && isRedirection(output.getError())) {
+        if (output != null && output.hasError() && ErrorReply.isRedirection(output.getError())) {
             replyChannel = null;
         }
         return output;
@@ -95,13 +95,13 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     void onConnectionLost() {
         Channel channel = replyChannel;
         boolean mayHaveRun = channel != null && !channel.hasAttr(CLOSING);
-        RetryPolicy policy = connection.policy();
+        RetryPolicy policy = connection.state().policy;
         if (mayHaveRun
                 && !isDone()
                 && (partialReply
                         || policy.mustConfirm(Commands.name(this))
                         || !Commands.mayRunTwice(this, policy.resend()))) {
-            connection.onUnknownOutcome();
+            connection.state().unknownOutcomes.increment();
             super.completeExceptionally(new OutcomeUnknownException("the connection broke before the reply to "
                     + getType() + " arrived: the command may or may not have run"));
         }
@@ -131,7 +131,7 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     public boolean completeExceptionally(Throwable failure) {
         if (failure instanceof OutcomeUnknownException) {
             if (!isDone()) {
-                connection.onUnknownOutcome();
+                connection.state().unknownOutcomes.increment();
             }
             replyChannel = null;
             return super.completeExceptionally(failure);
@@ -171,11 +171,7 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
 
     private static boolean isTransient(String error) {
         // A redirection gets here only if Lettuce's limit is exceeded, which means that the nodes briefly disagree.
-        return ErrorReply.isTransient(error) || isRedirection(error);
-    }
-
-    private static boolean isRedirection(String error) {
-        return error.startsWith("MOVED ") || error.startsWith("ASK ");
+        return ErrorReply.isTransient(error) || ErrorReply.isRedirection(error);
     }
 
     private static boolean isConnectionFailure(Throwable failure) {
@@ -188,7 +184,7 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     private boolean tryRetry() {
         long now = System.nanoTime();
         failingSince = failingSince == 0 ? now : failingSince;
-        if (now - failingSince >= connection.policy().retryTimeout().toNanos() || !connection.canRetry()) {
+        if (now - failingSince >= connection.state().policy.retryTimeout().toNanos() || !connection.canRetry()) {
             return false;
         }
         if (getOutput() != null) {
@@ -207,5 +203,16 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     @Override
     public String toString() {
         return command.toString();
+    }
+
+    /** What a {@link RetryingCommand} needs from its connection. */
+    interface Retrier<K, V> {
+        ClientState state();
+
+        /** Returns whether a command can still be sent again. */
+        boolean canRetry();
+
+        /** Retries a command when a newer map arrives or the backoff has passed. */
+        <T> void dispatchLater(RetryingCommand<K, V, T> command, long backoffMillis);
     }
 }

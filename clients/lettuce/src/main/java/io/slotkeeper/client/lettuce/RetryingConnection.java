@@ -11,16 +11,14 @@ import io.lettuce.core.protocol.ConnectionIntent;
 import io.lettuce.core.protocol.DefaultEndpoint;
 import io.lettuce.core.protocol.RedisCommand;
 import io.slotkeeper.client.Node;
-import io.slotkeeper.client.RetryPolicy;
-import io.slotkeeper.client.SlotMap;
-import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.lettuce.NodeConnection.UnreachableNode;
+import io.slotkeeper.client.lettuce.RetryingCommand.Retrier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -116,7 +114,7 @@ final class RetryingConnection<K, V> extends StatefulRedisClusterConnectionImpl<
 
     /** Returns a stand-in for a node of the slot map, and throws the failure for any other node. */
     private StatefulRedisConnection<K, V> unreachable(Predicate<Node> wanted, RedisException failure) {
-        if (client.slots().map().nodes().noneMatch(wanted)) {
+        if (client.state.slots.map().nodes().noneMatch(wanted)) {
             throw failure;
         }
         UnreachableNode<K, V> node = new UnreachableNode<>(
@@ -126,8 +124,8 @@ final class RetryingConnection<K, V> extends StatefulRedisClusterConnectionImpl<
     }
 
     @Override
-    public RetryPolicy policy() {
-        return client.policy();
+    public ClientState state() {
+        return client.state;
     }
 
     @Override
@@ -136,28 +134,13 @@ final class RetryingConnection<K, V> extends StatefulRedisClusterConnectionImpl<
     }
 
     @Override
-    public void onUnknownOutcome() {
-        client.onUnknownOutcome();
-    }
-
-    @Override
     public <T> void dispatchLater(RetryingCommand<K, V, T> command, long backoffMillis) {
-        client.onRetry();
-        SlotMapSubscription slots = client.slots();
-        SlotMap known = slots.map();
-        CompletableFuture<Void> _ = slots.after(known)
-                .completeOnTimeout(known, backoffMillis, TimeUnit.MILLISECONDS)
-                .thenRunAsync(
-                        () -> dispatchAgain(command), client.getResources().eventExecutorGroup());
-    }
-
-    /**
-     * Retries a command unless it has timed out or was cancelled. Such a command could overwrite a newer write of the
-     * application.
-     */
-    private <T> void dispatchAgain(RetryingCommand<K, V, T> command) {
-        if (!command.isFinished()) {
-            super.dispatch(command);
-        }
+        client.topology.discoverIfNoMapIsPushed();
+        client.state.retryLater(backoffMillis, () -> {
+            // A command that has timed out or was cancelled could overwrite a newer write of the application.
+            if (!command.isFinished()) {
+                super.dispatch(command);
+            }
+        });
     }
 }

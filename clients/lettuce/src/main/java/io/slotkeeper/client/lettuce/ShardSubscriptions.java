@@ -3,6 +3,8 @@ package io.slotkeeper.client.lettuce;
 import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.cluster.pubsub.StatefulRedisClusterPubSubConnection;
 import io.lettuce.core.codec.RedisCodec;
+import io.lettuce.core.protocol.CommandType;
+import io.lettuce.core.protocol.RedisCommand;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.netty.util.concurrent.Future;
 import io.slotkeeper.client.Node;
@@ -54,13 +56,14 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
         ByteBuffer name = codec.encodeKey(channel);
         channels.put(
                 name,
-                new Subscription<>(channel, owner(client.slots().map(), name).flatMap(Shard::primary)));
+                new Subscription<>(
+                        channel, owner(client.state.slots.map(), name).flatMap(Shard::primary)));
     }
 
     @Override
     public void sunsubscribed(K channel, long count) {
         ByteBuffer name = codec.encodeKey(channel);
-        if (client.unsubscribed().contains(name)) {
+        if (client.unsubscribed.contains(name)) {
             channels.remove(name);
         } else if (channels.containsKey(name)) {
             subscribeLater(name);
@@ -78,7 +81,7 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
                     .filter(node -> owner(map, name)
                             .filter(shard -> shard.nodes().anyMatch(node::equals))
                             .isPresent())
-                    .filter(node -> !client.isExcluded(node))
+                    .filter(node -> !client.feed.isExcluded(node))
                     .isPresent();
             if (!served) {
                 subscribe(name);
@@ -113,5 +116,38 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
         byte[] bytes = new byte[name.remaining()];
         name.duplicate().get(bytes);
         return map.shardOf(bytes);
+    }
+
+    /**
+     * Remembers the shard channels from which the application has recently unsubscribed. This is needed because Redis sends
+     * the same {@code sunsubscribe} message when a slot leaves the node. Thread-safe.
+     */
+    static final class UnsubscribedChannels {
+        /** How long a channel is remembered. Redis replies long before that. */
+        private static final long RETENTION_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+        private final Map<ByteBuffer, Long> unsubscribedAt = new ConcurrentHashMap<>();
+
+        /** Inspects an outgoing command for {@code SUNSUBSCRIBE} and {@code SSUBSCRIBE}. */
+        void onSent(RedisCommand<?, ?, ?> command) {
+            boolean unsubscribes = command.getType() == CommandType.SUNSUBSCRIBE;
+            if (unsubscribes || command.getType() == CommandType.SSUBSCRIBE) {
+                long now = System.nanoTime();
+                unsubscribedAt.values().removeIf(nanos -> now - nanos > RETENTION_NANOS);
+                for (byte[] argument : Commands.arguments(command)) {
+                    ByteBuffer name = ByteBuffer.wrap(argument);
+                    if (unsubscribes) {
+                        unsubscribedAt.put(name, now);
+                    } else {
+                        unsubscribedAt.remove(name);
+                    }
+                }
+            }
+        }
+
+        boolean contains(ByteBuffer name) {
+            Long nanos = unsubscribedAt.get(name);
+            return nanos != null && System.nanoTime() - nanos <= RETENTION_NANOS;
+        }
     }
 }

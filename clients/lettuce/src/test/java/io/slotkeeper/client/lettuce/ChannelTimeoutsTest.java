@@ -22,7 +22,7 @@ class ChannelTimeoutsTest {
 
     @Test
     void aChannelGetsAShortKeepalive() {
-        ChannelTimeouts.applyTo(channel);
+        ChannelHandlers.setTimeouts(channel);
 
         assertThat(channel.config().getOption(ChannelOption.SO_KEEPALIVE)).isTrue();
         assertThat(channel.config().getOption(IDLE)).isEqualTo(5);
@@ -33,7 +33,7 @@ class ChannelTimeoutsTest {
         channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
         channel.config().setOption(IDLE, 60);
 
-        ChannelTimeouts.applyTo(channel);
+        ChannelHandlers.setTimeouts(channel);
 
         assertThat(channel.config().getOption(IDLE)).isEqualTo(60);
     }

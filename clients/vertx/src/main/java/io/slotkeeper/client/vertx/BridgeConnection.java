@@ -1,12 +1,16 @@
 package io.slotkeeper.client.vertx;
 
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.parsetools.RecordParser;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * One connection to a coordinator's TCP bridge. All methods must be called on the context that opened the socket.
@@ -163,5 +168,99 @@ final class BridgeConnection {
         JsonObject headers = new JsonObject();
         token.ifPresent(secret -> headers.put("authorization", "Bearer " + secret));
         return headers;
+    }
+
+    /** Encodes and decodes the frames of the TCP bridge: a four-byte big-endian length, followed by a JSON object. */
+    static final class BridgeFraming implements Handler<Buffer> {
+        /** Far above the largest slot map, and below the length that the first bytes of an HTTP or TLS reply spell. */
+        private static final int MAX_FRAME_BYTES = 64 << 20;
+
+        private final RecordParser parser = RecordParser.newFixed(Integer.BYTES);
+        private final Consumer<JsonObject> frames;
+        private final Runnable onGarbage;
+        private boolean expectsLength = true;
+
+        BridgeFraming(Consumer<JsonObject> frames, Runnable onGarbage) {
+            this.frames = frames;
+            this.onGarbage = onGarbage;
+            parser.handler(this::onRecord);
+        }
+
+        static Buffer encode(JsonObject frame) {
+            Buffer json = frame.toBuffer();
+            return Buffer.buffer().appendInt(json.length()).appendBuffer(json);
+        }
+
+        @Override
+        public void handle(Buffer received) {
+            parser.handle(received);
+        }
+
+        private void onRecord(Buffer bytes) {
+            try {
+                if (expectsLength) {
+                    parser.fixedSizeMode(length(bytes));
+                } else {
+                    parser.fixedSizeMode(Integer.BYTES);
+                    frames.accept(new JsonObject(bytes));
+                }
+                expectsLength = !expectsLength;
+            } catch (DecodeException | ClassCastException e) {
+                // Everything after an invalid frame is discarded, because the next frame boundary is unknown.
+                parser.handler(discarded -> {});
+                onGarbage.run();
+            }
+        }
+
+        private static int length(Buffer header) {
+            int length = header.getInt(0);
+            if (length < 1 || length > MAX_FRAME_BYTES) {
+                throw new DecodeException("invalid frame length " + length);
+            }
+            return length;
+        }
+    }
+
+    /** Creates failures in the coordinators' format: the code is an HTTP status, and the message is "CODE: sentence". */
+    static final class BridgeRefusals {
+        private BridgeRefusals() {}
+
+        static ReplyException tokenRequired() {
+            return refusal(
+                    401, "TOKEN_REQUIRED: the API token is missing or unknown; use BridgeEndpoints.withTokenFile");
+        }
+
+        static ReplyException adminTokenRequired() {
+            return refusal(403, "ADMIN_TOKEN_REQUIRED: this request needs a valid API token with the admin role");
+        }
+
+        static ReplyException noLeader() {
+            return refusal(503, "NOT_READY: the coordinator has no leader");
+        }
+
+        static ReplyException notSent(String reason) {
+            return refusal(503, "NOT_READY: the request was not sent (" + reason + "); retry later");
+        }
+
+        static ReplyException outcomeUnknown(String reason) {
+            return refusal(
+                    504,
+                    "OUTCOME_UNKNOWN: the request may have taken effect (" + reason
+                            + "); read the slot map before retrying");
+        }
+
+        /** Converts the error frame that answers a request. */
+        static ReplyException of(JsonObject frame) {
+            String message = frame.getString("message", "");
+            return switch (frame.getString("failureType", "")) {
+                case "RECIPIENT_FAILURE" -> refusal(frame.getInteger("failureCode"), message);
+                case "NO_HANDLERS" -> notSent("the coordinator is starting or stopping");
+                default -> outcomeUnknown(message);
+            };
+        }
+
+        private static ReplyException refusal(int status, String message) {
+            return new ReplyException(ReplyFailure.RECIPIENT_FAILURE, status, message);
+        }
     }
 }

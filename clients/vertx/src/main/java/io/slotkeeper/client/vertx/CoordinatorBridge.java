@@ -1,5 +1,6 @@
 package io.slotkeeper.client.vertx;
 
+import io.slotkeeper.client.vertx.BridgeConnection.BridgeRefusals;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.DeliveryOptions;

@@ -68,7 +68,7 @@ final class DedicatedConnection extends ForwardingConnection {
             }
             // A separate connection keeps the retries of earlier commands out of the transaction.
             SharedConnections.Lease lease =
-                    connections.separate().acquire(client.nodes().clientFor(primary.get()), primary.get());
+                    connections.separate().acquire(client.routing().nodes().clientFor(primary.get()), primary.get());
             bound = Optional.of(lease);
             previous = lease.connection();
             if (inMulti) {
@@ -88,7 +88,7 @@ final class DedicatedConnection extends ForwardingConnection {
     }
 
     private Future<Response> sendInOrder(Request request) {
-        Promise<Response> reply = client.vertx().promise();
+        Promise<Response> reply = client.routing().vertx().promise();
         previous = previous.andThen(connected -> {
             if (connected.succeeded()) {
                 connected.result().send(request).onComplete(reply);
@@ -102,8 +102,8 @@ final class DedicatedConnection extends ForwardingConnection {
     private Optional<String> primaryFor(Request request) {
         List<byte[]> keys = Requests.keysOf(request);
         Optional<Shard> shard = keys.isEmpty()
-                ? client.slots().map().shards().stream().findFirst()
-                : client.slots().map().shardOf(keys.get(0));
+                ? client.routing().slots().map().shards().stream().findFirst()
+                : client.routing().slots().map().shardOf(keys.get(0));
         return shard.flatMap(Shard::primary).map(Node::address);
     }
 

@@ -52,11 +52,11 @@ record FailedAttempt(Map<Integer, String> errors, boolean broken) {
     /** Returns whether a request did not run and may succeed later or on another node. */
     boolean wasRejected(int request) {
         String error = errors.getOrDefault(request, "");
-        return isRedirection(error) || ErrorReply.isTransient(error);
+        return ErrorReply.isRedirection(error) || ErrorReply.isTransient(error);
     }
 
     Optional<String> redirection() {
-        return errors.values().stream().filter(FailedAttempt::isRedirection).findFirst();
+        return errors.values().stream().filter(ErrorReply::isRedirection).findFirst();
     }
 
     /** Returns the slot that a redirection names, or empty if a script has returned a malformed one. */
@@ -71,9 +71,5 @@ record FailedAttempt(Map<Integer, String> errors, boolean broken) {
 
     boolean endsConnection() {
         return errors.values().stream().anyMatch(ErrorReply::endsConnection);
-    }
-
-    private static boolean isRedirection(String error) {
-        return error.startsWith("MOVED ") || error.startsWith("ASK ");
     }
 }

@@ -8,12 +8,10 @@ import io.slotkeeper.client.SlotMapSubscription;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.RedisOptions;
-import io.vertx.redis.client.RedisReplicas;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import java.util.List;
@@ -40,20 +38,9 @@ public final class FollowingGroupRedis implements Redis {
     private final Group group;
     private final Routing routing;
 
-    /** The connections that all confirmed writes share; empty if writes are not confirmed. */
-    private final Optional<SharedConnections> confirming;
-
-    private FollowingGroupRedis(
-            Vertx vertx, SlotMapSubscription slots, Group group, RedisOptions options, RetryPolicy policy) {
-        this.group = group;
-        this.routing = new Routing(
-                (VertxInternal) vertx,
-                slots,
-                policy,
-                new NodeClients(vertx, slots, options, true),
-                new ReplicaReads(RedisReplicas.NEVER, ""),
-                Optional.of(group));
-        this.confirming = routing.confirmingConnections(options);
+    private FollowingGroupRedis(Routing routing) {
+        this.group = routing.group().orElseThrow();
+        this.routing = routing;
     }
 
     /**
@@ -67,14 +54,15 @@ public final class FollowingGroupRedis implements Redis {
      */
     public static FollowingGroupRedis create(
             Vertx vertx, SlotMapSubscription slots, String group, RedisOptions options, RetryPolicy policy) {
-        return new FollowingGroupRedis(vertx, slots, new Group(group), options, policy);
+        return new FollowingGroupRedis(
+                Routing.create(vertx, slots, options, policy, "", Optional.of(new Group(group))));
     }
 
     @Override
     public Future<RedisConnection> connect() {
         Promise<RedisConnection> onCallersContext = routing.vertx().promise();
         // This request sends nothing. It only waits until the primary accepts connections.
-        start(List.of(Request.cmd(Command.PING)), ownConnections(false), connection -> Future.succeededFuture())
+        start(List.of(Request.cmd(Command.PING)), routing.ownConnections(false), connection -> Future.succeededFuture())
                 .compose(reachable -> connectToPrimary())
                 .onComplete(onCallersContext);
         return onCallersContext.future();
@@ -85,7 +73,7 @@ public final class FollowingGroupRedis implements Redis {
         String address =
                 group.primary(map).map(Node::address).orElseThrow(() -> new IllegalStateException(group.problem(map)));
         // The lease is not released, because the application closes the connection itself.
-        return ownConnections(confirming.isPresent())
+        return routing.ownConnections(routing.confirming().isPresent())
                 .acquire(routing.nodes().clientFor(address), address)
                 .connection();
     }
@@ -95,12 +83,7 @@ public final class FollowingGroupRedis implements Redis {
         if (Requests.needsAConnection(request)) {
             return Future.failedFuture(request.command() + " needs a connection from connect()");
         }
-        boolean confirmed = routing.mustConfirm(request);
-        boolean shared = confirmed && !confirming.orElseThrow().mayBlock(Requests.nameOf(request));
-        return start(
-                List.of(request),
-                shared ? confirming.orElseThrow() : ownConnections(confirmed),
-                connection -> connection.send(request));
+        return start(List.of(request), routing.connectionsFor(request), connection -> connection.send(request));
     }
 
     @Override
@@ -108,12 +91,7 @@ public final class FollowingGroupRedis implements Redis {
         if (requests.isEmpty()) {
             return Future.succeededFuture(List.of());
         }
-        boolean confirmed = requests.stream().anyMatch(routing::mustConfirm);
-        return start(requests, ownConnections(confirmed), connection -> connection.batch(requests));
-    }
-
-    private SharedConnections ownConnections(boolean confirmed) {
-        return confirmed ? confirming.orElseThrow().separate() : new SharedConnections(Optional.empty());
+        return start(requests, routing.connectionsFor(requests), connection -> connection.batch(requests));
     }
 
     private <T> Future<T> start(

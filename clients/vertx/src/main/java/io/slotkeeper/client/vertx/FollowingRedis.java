@@ -9,7 +9,6 @@ import io.slotkeeper.core.slot.KeySlot;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisClusterTransactions;
@@ -63,17 +62,10 @@ public final class FollowingRedis implements Redis {
     private static final ClusterModeCheck MODE =
             new ClusterModeCheck("FollowingGroupRedis, or Vert.x's client with RedisClientType.SENTINEL");
     private static final long DISCOVERY_TIMEOUT_MILLIS = 1000;
-
-    private final VertxInternal vertx;
     private final SlotMapSubscription slots;
-    private final RetryPolicy policy;
     private final VertxClusterClient cluster;
-    private final NodeClients nodes;
     private final Routing routing;
     private final boolean allowsTransactions;
-
-    /** The connections that all confirmed writes share; empty if writes are not confirmed. */
-    private final Optional<SharedConnections> confirming;
 
     private final AtomicReference<Future<Void>> identified = new AtomicReference<>();
     private final Set<ShardedSubscription> subscriptions = ConcurrentHashMap.newKeySet();
@@ -81,15 +73,10 @@ public final class FollowingRedis implements Redis {
     private FollowingRedis(
             Vertx vertx, SlotMapSubscription slots, RedisOptions options, RetryPolicy policy, String zone) {
         MODE.requireCluster(slots.map());
-        this.vertx = (VertxInternal) vertx;
         this.slots = slots;
-        this.policy = policy;
         this.cluster = new VertxClusterClient(vertx, slots, options);
-        this.nodes = new NodeClients(vertx, slots, options, false);
-        this.routing = new Routing(
-                this.vertx, slots, policy, nodes, new ReplicaReads(options.getUseReplicas(), zone), Optional.empty());
+        this.routing = Routing.create(vertx, slots, options, policy, zone, Optional.empty());
         this.allowsTransactions = options.getClusterTransactions() != RedisClusterTransactions.DISABLED;
-        this.confirming = routing.confirmingConnections(options);
     }
 
     /**
@@ -124,22 +111,20 @@ public final class FollowingRedis implements Redis {
     @Override
     public Future<RedisConnection> connect() {
         return afterIdentification(() -> cluster.withPushedMap().connect())
-                .map(connection -> confirming.isEmpty()
+                .map(connection -> routing.confirming().isEmpty()
                         ? connection
-                        : new DedicatedConnection(
-                                connection, this, confirming.get().separate(), allowsTransactions));
+                        : new DedicatedConnection(connection, this, routing.ownConnections(true), allowsTransactions));
     }
 
     @Override
     public Future<Response> send(Request request) {
-        boolean shared = mustConfirm(request) && !confirming.orElseThrow().mayBlock(Requests.nameOf(request));
-        return send(request, shared ? confirming.orElseThrow() : ownConnections(List.of(request)));
+        return send(request, routing.connectionsFor(request));
     }
 
     Future<Response> send(Request request, SharedConnections connections) {
         return afterIdentification(() -> {
             Optional<SplitRequest> split = SplitRequest.of(request, slots.map());
-            if (mustConfirm(request) && split.isPresent()) {
+            if (routing.mustConfirm(request) && split.isPresent()) {
                 return split.get().parts().isEmpty()
                         ? Future.failedFuture("the write was not sent, because no coordinator has sent a slot map")
                         : sendParts(split.get(), connections);
@@ -156,22 +141,12 @@ public final class FollowingRedis implements Redis {
 
     @Override
     public Future<List<Response>> batch(List<Request> requests) {
-        return batch(requests, ownConnections(requests));
+        return batch(requests, routing.connectionsFor(requests));
     }
 
     Future<List<Response>> batch(List<Request> requests, SharedConnections connections) {
         return afterIdentification(() ->
                 route(requests, connections, connection -> connection.batch(requests), redis -> redis.batch(requests)));
-    }
-
-    private SharedConnections ownConnections(List<Request> requests) {
-        return requests.stream().anyMatch(this::mustConfirm)
-                ? confirming.orElseThrow().separate()
-                : new SharedConnections(Optional.empty());
-    }
-
-    private boolean mustConfirm(Request request) {
-        return routing.mustConfirm(request);
     }
 
     private Future<Response> sendParts(SplitRequest split, SharedConnections connections) {
@@ -181,7 +156,7 @@ public final class FollowingRedis implements Redis {
                     routing, connections, OptionalInt.of(slot), List.of(part), connection -> connection.send(part));
             replies.add(request.start());
         });
-        Promise<Response> merged = vertx.promise();
+        Promise<Response> merged = routing.vertx().promise();
         Future.all(replies).map(all -> split.merge().apply(all.list())).onComplete(merged);
         return merged.future();
     }
@@ -202,7 +177,7 @@ public final class FollowingRedis implements Redis {
                 .distinct()
                 .toArray();
         OptionalInt slot = keySlots.length > 0 ? OptionalInt.of(keySlots[0]) : OptionalInt.empty();
-        if (requests.stream().anyMatch(this::mustConfirm)) {
+        if (requests.stream().anyMatch(routing::mustConfirm)) {
             return spansShards(keySlots)
                     ? Future.failedFuture("CROSSSLOT the keys of the command or batch belong to several shards")
                     : new RetryingRequest<>(routing, connections, slot, requests, onOneNode).start();
@@ -233,7 +208,7 @@ public final class FollowingRedis implements Redis {
         if (identification.succeeded()) {
             return operation.get();
         }
-        Promise<Void> onCallersContext = vertx.promise();
+        Promise<Void> onCallersContext = routing.vertx().promise();
         identification.onComplete(onCallersContext);
         return onCallersContext.future().compose(none -> operation.get());
     }
@@ -278,23 +253,11 @@ public final class FollowingRedis implements Redis {
     @Override
     public Future<Void> close() {
         subscriptions.forEach(ShardedSubscription::close);
-        return Future.join(cluster.unchanged().close(), nodes.close()).mapEmpty();
+        return Future.join(cluster.unchanged().close(), routing.nodes().close()).mapEmpty();
     }
 
-    VertxInternal vertx() {
-        return vertx;
-    }
-
-    SlotMapSubscription slots() {
-        return slots;
-    }
-
-    RetryPolicy policy() {
-        return policy;
-    }
-
-    NodeClients nodes() {
-        return nodes;
+    Routing routing() {
+        return routing;
     }
 
     /** Returns the subscriptions that are closed together with this client. */

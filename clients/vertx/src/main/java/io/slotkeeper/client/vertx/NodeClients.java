@@ -1,6 +1,7 @@
 package io.slotkeeper.client.vertx;
 
 import io.slotkeeper.client.Node;
+import io.slotkeeper.client.Shard;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.client.TcpTimeouts;
@@ -151,7 +152,7 @@ final class NodeClients {
 
     private synchronized void onMap(SlotMap next) {
         Set<String> serving = next.shards().stream()
-                .flatMap(shard -> Stream.concat(shard.primary().stream(), shard.liveReplicas().stream()))
+                .flatMap(Shard::servingNodes)
                 .map(Node::address)
                 .collect(Collectors.toSet());
         Set<String> obsolete = clients.keySet().stream()

@@ -4,7 +4,6 @@ import io.slotkeeper.client.Resend;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.impl.CommandImpl;
 import io.vertx.redis.client.impl.RequestImpl;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -73,11 +72,6 @@ final class Requests {
 
     static boolean mayRunTwice(Request request, Resend resend) {
         return resend.allows(
-                request.command().toString(),
-                isReadOnly(request),
-                word -> ((RequestImpl) request)
-                        .getArgs().stream()
-                                .anyMatch(argument -> argument.length == word.length()
-                                        && new String(argument, StandardCharsets.ISO_8859_1).equalsIgnoreCase(word)));
+                request.command().toString(), isReadOnly(request), ((RequestImpl) request).getArgs().stream());
     }
 }

@@ -10,6 +10,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
+import io.vertx.redis.client.RedisReplicas;
 import io.vertx.redis.client.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -85,12 +85,12 @@ final class RetryingRequest<T> {
 
     Future<T> start() {
         if (slot.isPresent()
-                && client.replicaReads().isEnabled()
+                && client.useReplicas() != RedisReplicas.NEVER
                 && requests.stream().allMatch(Requests::isReadOnly)) {
             replicas = client.slots()
                     .map()
                     .shardOf(slot.getAsInt())
-                    .map(client.replicaReads()::beforePrimary)
+                    .map(client::replicasBeforePrimary)
                     .orElse(replicas);
         }
         attempt();
@@ -114,7 +114,7 @@ final class RetryingRequest<T> {
             return;
         }
         Optional<Shard> shard = slot.isPresent() ? map.shardOf(slot.getAsInt()) : anyShard(map);
-        Optional<Node> primary = shard.filter(owner -> !owner.failingOver()).flatMap(Shard::primary);
+        Optional<Node> primary = shard.flatMap(Shard::servingPrimary);
         if (primary.isPresent()) {
             send(map, primary.get().address(), Optional.empty());
         } else {
@@ -288,10 +288,8 @@ final class RetryingRequest<T> {
         if (backoffMillis == MAX_BACKOFF_MILLIS) {
             client.slots().doubt();
         }
-        CompletableFuture<Void> _ = client.slots()
-                .after(known)
-                .completeOnTimeout(known, backoffMillis, TimeUnit.MILLISECONDS)
-                .thenRun(() -> context.runOnContext(none -> attempt()));
+        CompletableFuture<Void> _ =
+                client.slots().after(known, backoffMillis).thenRun(() -> context.runOnContext(none -> attempt()));
         backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
     }
 }

@@ -15,8 +15,8 @@ import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import io.vertx.redis.client.ResponseType;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +39,8 @@ public final class ShardedSubscription {
     private static final long RETRY_DELAY_MILLIS = 50;
     private static final String MOVED = "MOVED ";
 
-    private final FollowingRedis client;
+    private final Routing client;
+    private final Set<ShardedSubscription> open;
     private final String channel;
     private final int slot;
     private final Handler<Response> listener;
@@ -61,8 +62,9 @@ public final class ShardedSubscription {
     /** A node, and a client that only this subscription uses. */
     private record Target(String address, Redis redis) {}
 
-    private ShardedSubscription(FollowingRedis client, String channel, Handler<Response> listener) {
-        this.client = client;
+    private ShardedSubscription(FollowingRedis redis, String channel, Handler<Response> listener) {
+        this.client = redis.routing();
+        this.open = redis.subscriptions();
         this.channel = channel;
         this.slot = KeySlot.of(channel);
         this.listener = listener;
@@ -86,7 +88,7 @@ public final class ShardedSubscription {
             FollowingRedis client, String channel, Handler<Response> listener) {
         ShardedSubscription subscription = new ShardedSubscription(client, channel, listener);
         client.subscriptions().add(subscription);
-        client.slots().addListener(subscription.mapListener);
+        client.routing().slots().addListener(subscription.mapListener);
         subscription.context.runOnContext(none -> subscription.subscribe());
         return subscription.started.future();
     }
@@ -99,7 +101,7 @@ public final class ShardedSubscription {
     private void end(Throwable reason) {
         closed = true;
         client.slots().removeListener(mapListener);
-        client.subscriptions().remove(this);
+        open.remove(this);
         disconnect();
         started.tryFail(reason);
     }
@@ -119,8 +121,7 @@ public final class ShardedSubscription {
         boolean served = target.isEmpty()
                 || map.shardOf(slot)
                         .filter(shard -> shard.liveReplicas().stream().anyMatch(this::isCurrentNode)
-                                || (!shard.failingOver()
-                                        && shard.primary().stream().anyMatch(this::isCurrentNode)))
+                                || shard.servingPrimary().stream().anyMatch(this::isCurrentNode))
                         .isPresent();
         if ((lost || !served) && !closed) {
             subscribeLater(map);
@@ -214,8 +215,7 @@ public final class ShardedSubscription {
     private void subscribeLater(SlotMap known) {
         disconnect();
         CompletableFuture<Void> _ = client.slots()
-                .after(known)
-                .completeOnTimeout(known, RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS)
+                .after(known, RETRY_DELAY_MILLIS)
                 .thenRun(() -> context.runOnContext(none -> subscribe()));
     }
 }

@@ -1,5 +1,6 @@
 package io.slotkeeper.client.vertx;
 
+import io.slotkeeper.client.vertx.BridgeConnection.BridgeFraming;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetSocket;
