@@ -9,7 +9,6 @@ import io.slotkeeper.k8s.api.CoordinatorsSpec;
 import io.slotkeeper.k8s.api.DirectiveRules;
 import io.slotkeeper.k8s.api.EncryptionSpec;
 import io.slotkeeper.k8s.api.FailoverSpec;
-import io.slotkeeper.k8s.api.NetworkSpec;
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.api.RedisCoordinatorSet;
@@ -49,35 +48,41 @@ final class SpecChecks {
 
     /** Returns the first problem with its reason and remedy, or empty if the spec is valid. */
     static Optional<String> problem(RedisResource cluster) {
-        String name = name(cluster);
-        boolean standalone = cluster.masterName().isPresent();
-        int maxLength = ResourceNames.of(cluster).kind().maxNameLength();
-        if (!NAME.matcher(name).matches() || name.length() > maxLength) {
-            return Optional.of("the name " + name + " cannot be used in the names of Services and pods: use at most "
-                    + maxLength
-                    + " lower-case letters, digits and dashes, beginning with a letter");
-        }
-        Optional<String> coordinators = imageProblem(cluster.clusterSpec())
+        RedisClusterSpec spec = cluster.clusterSpec();
+        return nameProblem(cluster)
+                .or(() -> imageProblem(spec))
                 .or(() -> sharingProblem(cluster))
-                .or(() -> encryptionProblem(cluster));
-        if (coordinators.isPresent()) {
-            return coordinators;
-        }
-        if (!(cluster instanceof RedisCluster)
-                && cluster.clusterSpec().coordinators().bridgePort() == Ports.TOPOLOGY) {
-            return Optional.of(
-                    "coordinators.bridgePort: " + Ports.TOPOLOGY + " is the Sentinel port; choose another one");
-        }
-        Optional<String> backup =
-                Optional.ofNullable(cluster.clusterSpec().backup()).flatMap(SpecChecks::problem);
-        if (backup.isPresent()) {
-            return backup;
-        }
-        NetworkSpec network = cluster.clusterSpec().network();
-        if (network.outside() != null && network.podServices() != null) {
-            return Optional.of("network: set either outside or podServices");
-        }
-        RedisSpec redis = cluster.clusterSpec().redis();
+                .or(
+                        () -> when(
+                                cluster instanceof RedisCoordinatorSet
+                                        && spec.encryption().isDisabled(),
+                                "encryption.enabled: shared coordinators need certificates, which keep each agent to its group"))
+                .or(() -> when(
+                        !(cluster instanceof RedisCluster)
+                                && spec.coordinators().bridgePort() == Ports.TOPOLOGY,
+                        "coordinators.bridgePort: " + Ports.TOPOLOGY + " is the Sentinel port; choose another one"))
+                .or(() -> Optional.ofNullable(spec.backup()).flatMap(SpecChecks::problem))
+                .or(() -> when(
+                        spec.network().outside() != null && spec.network().podServices() != null,
+                        "network: set either outside or podServices"))
+                .or(() -> problem(spec.redis(), cluster.masterName().isPresent()))
+                .or(() -> renderingProblem(cluster));
+    }
+
+    private static Optional<String> when(boolean invalid, String problem) {
+        return invalid ? Optional.of(problem) : Optional.empty();
+    }
+
+    private static Optional<String> nameProblem(RedisResource cluster) {
+        String name = name(cluster);
+        int maxLength = ResourceNames.of(cluster).kind().maxNameLength();
+        return when(
+                !NAME.matcher(name).matches() || name.length() > maxLength,
+                "the name " + name + " cannot be used in the names of Services and pods: use at most " + maxLength
+                        + " lower-case letters, digits and dashes, beginning with a letter");
+    }
+
+    private static Optional<String> problem(RedisSpec redis, boolean standalone) {
         return redis.config().entrySet().stream()
                 .flatMap(entry -> problem(entry.getKey(), entry.getValue(), standalone).stream())
                 .findFirst()
@@ -86,8 +91,7 @@ final class SpecChecks {
                         .filter(module -> !module.equals(RedisSpec.BUNDLED_MODULES) && !module.matches("/.+"))
                         .findFirst()
                         .map(module -> "redis.modules: '" + module + "' must be an absolute path with its arguments on"
-                                + " one line, or the word " + RedisSpec.BUNDLED_MODULES))
-                .or(() -> renderingProblem(cluster));
+                                + " one line, or the word " + RedisSpec.BUNDLED_MODULES));
     }
 
     /** A field that would have no effect is refused. */
@@ -110,20 +114,10 @@ final class SpecChecks {
                         && spec.failover().equals(new FailoverSpec(null, null, null, null, null, null, null, null))
                         && spec.encryption().equals(new EncryptionSpec(null, null, null))
                         && (spec.backup() == null || spec.backup().maxAgeHours() == null);
-        return defaults
-                ? Optional.empty()
-                : Optional.of(
-                        "the RedisCoordinatorSet " + shared
-                                + " has the settings of its coordinators: remove failover, encryption, backup.maxAgeHours and the other fields of coordinators");
-    }
-
-    private static Optional<String> encryptionProblem(RedisResource cluster) {
-        if (cluster instanceof RedisCoordinatorSet
-                && cluster.clusterSpec().encryption().isDisabled()) {
-            return Optional.of(
-                    "encryption.enabled: shared coordinators need certificates, which keep each agent to its group");
-        }
-        return Optional.empty();
+        return when(
+                !defaults,
+                "the RedisCoordinatorSet " + shared
+                        + " has the settings of its coordinators: remove failover, encryption, backup.maxAgeHours and the other fields of coordinators");
     }
 
     /** Refuses an image whose tag is a release that cannot run together with this one. */

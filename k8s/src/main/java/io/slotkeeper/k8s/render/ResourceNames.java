@@ -114,11 +114,6 @@ public record ResourceNames(String namespace, String cluster, Kind kind) {
      */
     private static final int MAX_PREFIX_LENGTH = 40;
 
-    /** Creates the names for a {@code RedisCluster}. */
-    public ResourceNames(String namespace, String cluster) {
-        this(namespace, cluster, Kind.CLUSTER);
-    }
-
     /** Returns the names for a cluster or group. */
     public static ResourceNames of(RedisResource cluster) {
         return new ResourceNames(

@@ -188,7 +188,7 @@ abstract class ReconcilerFixture {
                         .withNewMetadata()
                         .withName("data-" + pod)
                         .withNamespace("ns")
-                        .withLabels(new ResourceNames("ns", "demo").selector(component))
+                        .withLabels(new ResourceNames("ns", "demo", ResourceNames.Kind.CLUSTER).selector(component))
                         .endMetadata()
                         .withNewSpec()
                         .withStorageClassName("standard")
@@ -216,7 +216,7 @@ abstract class ReconcilerFixture {
 
     /** Makes the first coordinators voters, each with a volume claim. */
     void formGroup(int size) {
-        for (String id : new ResourceNames("ns", "demo").coordinatorIds(size)) {
+        for (String id : new ResourceNames("ns", "demo", ResourceNames.Kind.CLUSTER).coordinatorIds(size)) {
             coordinators.voters().add(id);
             createClaim(id, "1Gi");
         }
