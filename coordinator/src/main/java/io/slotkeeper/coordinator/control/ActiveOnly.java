@@ -2,10 +2,10 @@ package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.raftlog.ClusterState;
-import io.slotkeeper.core.raftlog.SiteActivated;
-import io.slotkeeper.core.raftlog.SiteRetired;
+import io.slotkeeper.core.raftlog.SiteRecord.SiteActivated;
+import io.slotkeeper.core.raftlog.SiteRecord.SiteRetired;
+import io.slotkeeper.core.raftlog.SiteRecord.StateCopied;
 import io.slotkeeper.core.raftlog.Sites;
-import io.slotkeeper.core.raftlog.StateCopied;
 import java.util.Optional;
 import java.util.function.Consumer;
 

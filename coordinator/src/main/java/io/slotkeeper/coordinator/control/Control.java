@@ -18,7 +18,7 @@ import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.raftlog.ClusterState;
-import io.slotkeeper.core.raftlog.OperationChanged;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationChanged;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Request;

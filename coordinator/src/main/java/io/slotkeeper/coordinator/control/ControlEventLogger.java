@@ -4,7 +4,7 @@ import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.raftlog.ClusterState;
-import io.slotkeeper.core.raftlog.OperationChanged;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationChanged;
 import io.slotkeeper.core.raftlog.ReplicationRecord.LeaseChanged;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.Map;

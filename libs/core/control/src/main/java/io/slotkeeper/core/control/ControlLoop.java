@@ -11,6 +11,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
+import io.slotkeeper.core.overview.OverviewBuilder;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.CommandReply;
@@ -68,7 +69,7 @@ public final class ControlLoop {
     /** Returns the status of the cluster, as this coordinator sees it. */
     public ClusterOverview overview(Moment now) {
         context.beginStep(now);
-        return leadership.map(Leadership::overview).orElseGet(follower::overview);
+        return overviews().overview();
     }
 
     /** Returns how many nodes of the slot map have an agent that this coordinator receives heartbeats from. */
@@ -84,7 +85,11 @@ public final class ControlLoop {
     /** Returns the progress of the current operation; empty if no operation is running. */
     public Optional<LiveProgress> progress(Moment now) {
         context.beginStep(now);
-        return leadership.map(Leadership::progress).orElseGet(follower::progress);
+        return overviews().operation().progress();
+    }
+
+    private OverviewBuilder overviews() {
+        return leadership.map(Leadership::overviews).orElseGet(follower::overviews);
     }
 
     /**

@@ -6,9 +6,7 @@ import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.maintenance.Pauses;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.ClusterWarnings;
-import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.overview.OperationProgressTracker;
 import io.slotkeeper.core.overview.OverviewBuilder;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -57,12 +55,8 @@ final class FollowerRole {
                 id, RefusalCode.NOT_LEADER, "this coordinator is not the leader; send the request to the leader");
     }
 
-    Optional<LiveProgress> progress() {
-        return progressTracker.progress();
-    }
-
-    ClusterOverview overview() {
-        return overviews.overview();
+    OverviewBuilder overviews() {
+        return overviews;
     }
 
     /**

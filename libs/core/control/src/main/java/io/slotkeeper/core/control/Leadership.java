@@ -28,9 +28,7 @@ import io.slotkeeper.core.membership.Registration;
 import io.slotkeeper.core.membership.RetiredNodes;
 import io.slotkeeper.core.migrate.Migrations;
 import io.slotkeeper.core.migrate.PlanEstimator;
-import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.ClusterWarnings;
-import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.overview.OperationProgressTracker;
 import io.slotkeeper.core.overview.OverviewBuilder;
 import io.slotkeeper.core.protocol.AgentIdentity;
@@ -380,11 +378,7 @@ final class Leadership {
         leases.onUnconfirmed(round);
     }
 
-    Optional<LiveProgress> progress() {
-        return progressTracker.progress();
-    }
-
-    ClusterOverview overview() {
-        return overviews.overview();
+    OverviewBuilder overviews() {
+        return overviews;
     }
 }

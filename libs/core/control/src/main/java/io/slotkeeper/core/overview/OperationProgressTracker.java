@@ -24,6 +24,7 @@ public final class OperationProgressTracker {
     private static final long WINDOW_MILLIS = 10_000;
 
     private final ClusterModel context;
+
     /** The leader's in-memory migration state; empty on a follower. */
     private final Optional<Migrator> migrations;
 
@@ -60,12 +61,10 @@ public final class OperationProgressTracker {
 
     /** Takes a sample. The leader includes the keys of unfinished slots, because a single slot can take minutes. */
     private Sample sample(Operation operation) {
-        Progress progress = operation.journal().progress();
-        return new Sample(
-                context.now().nanos(),
-                progress.slotsDone(),
-                progress.keys() + migrations.map(Migrator::keysInOpenBatches).orElse(0L),
-                progress.bytes() + migrations.map(Migrator::bytesInOpenBatches).orElse(0L));
+        Progress committed = operation.journal().progress();
+        Progress total =
+                migrations.map(migrator -> migrator.withOpenBatches(committed)).orElse(committed);
+        return new Sample(context.now().nanos(), total.slotsDone(), total.keys(), total.bytes());
     }
 
     /** Returns the progress of the current operation, or empty if there is none. */

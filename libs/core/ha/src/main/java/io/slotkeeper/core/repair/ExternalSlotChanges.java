@@ -20,7 +20,7 @@ import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.raftlog.ForeignChangeHandled;
 import io.slotkeeper.core.raftlog.ManagementMode;
 import io.slotkeeper.core.raftlog.ManagementModeChanged;
-import io.slotkeeper.core.raftlog.OperationStarted;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationStarted;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.HashMap;

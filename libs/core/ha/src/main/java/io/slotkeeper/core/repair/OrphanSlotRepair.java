@@ -18,7 +18,7 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.raftlog.ForeignChangeHandled;
-import io.slotkeeper.core.raftlog.OperationStarted;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationStarted;
 import io.slotkeeper.core.raftlog.ProposalSubject;
 import io.slotkeeper.core.repair.OrphanSlotTracker.Orphan;
 import java.util.ArrayList;

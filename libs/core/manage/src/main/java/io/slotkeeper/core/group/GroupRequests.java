@@ -6,9 +6,11 @@ import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.loop.Responder;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.raftlog.GroupChanged;
 import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.ManagementResult;
@@ -18,10 +20,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Checks one request to adopt or release a group, and proposes the change. {@link Groups} has the table of transitions. */
-record GroupRequests(LoopContext context, GroupRecords records, Declarations declarations, Responder responder) {
+record GroupRequests(LoopContext context, Groups groups, Declarations declarations, Responder responder) {
     void onRequest(ManagementRequest request) {
         SlotMap map = context.state().map();
         if (!map.shards().isEmpty() && !map.isStandalone()) {
@@ -128,7 +132,7 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
 
     private void adopt(Shard group, boolean dryRun) {
         GroupNodes nodes = checkAdoptable(group);
-        String roles = GroupRecords.describe(group)
+        String roles = Groups.describe(group)
                 + ManagementTexts.standbys(context, List.of(group))
                 + (context.state().declared().ofGroup(group.id()).values().isEmpty()
                         ? ""
@@ -150,14 +154,21 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
                             + nodes.sentinels().get(0) + "`, or stop them");
         }
         beginGenerationIfNeeded(group);
-        propose(records.adoption(group, "Slotkeeper now manages group " + group.id() + ", with " + roles));
+        // Save the nodes' settings for a release.
+        SortedMap<NodeId, NodeConfig> original = new TreeMap<>();
+        for (ObservedNode node : context.view(group).nodes().toList()) {
+            node.reportedState()
+                    .ifPresent(state -> original.put(node.id(), state.config().withoutSyncGuard()));
+        }
+        String text = "Slotkeeper now manages group " + group.id() + ", with " + roles;
+        propose(groups.record(group.id(), Optional.of(group.withState(ShardState.ACTIVE)), original, "ADOPTED", text));
     }
 
     /** The agents may have obeyed other coordinators, with higher terms and epochs than these have. */
     private void beginGenerationIfNeeded(Shard adopted) {
-        Collection<Shard> groups = context.state().map().shards();
-        if (context.isSuperseded(adopted) || groups.stream().allMatch(group -> group.state() == ShardState.OBSERVED)) {
-            if (groups.stream()
+        Collection<Shard> all = context.state().map().shards();
+        if (context.isSuperseded(adopted) || all.stream().allMatch(group -> group.state() == ShardState.OBSERVED)) {
+            if (all.stream()
                     .anyMatch(group -> group.state().isManaged()
                             && context.state().election(group.id()).isPresent())) {
                 throw new RefusedException(
@@ -183,7 +194,12 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
             answerOrPropose(
                     dryRun,
                     "Group " + group.id() + " would be" + text,
-                    records.removal(group, "Group " + group.id() + " is" + text));
+                    groups.record(
+                            group.id(),
+                            Optional.empty(),
+                            new TreeMap<>(),
+                            "RELEASED",
+                            "Group " + group.id() + " is" + text));
             return;
         }
         if (!group.state().isManaged()) {
@@ -207,8 +223,10 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
                 "The nodes of group " + group.id()
                         + " would get their previous settings back, and Slotkeeper would no longer fail it over."
                         + ManagementTexts.restoredSettings(view.nodes().toList(), context.management()),
-                records.change(
-                        group.withState(ShardState.RELEASING),
+                groups.record(
+                        group.id(),
+                        Optional.of(group.withState(ShardState.RELEASING)),
+                        new TreeMap<>(),
                         "RELEASE_REQUESTED",
                         "The nodes of group " + group.id() + " are getting their previous settings back."));
     }

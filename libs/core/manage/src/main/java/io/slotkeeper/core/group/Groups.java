@@ -8,9 +8,14 @@ import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.loop.Responder;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.raftlog.GroupChanged;
+import io.slotkeeper.core.raftlog.ManagementModeChanged;
+import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.request.ManagementRequest;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Forms, observes, adopts and releases groups of servers without cluster mode. The next step depends only on the slot map and
@@ -40,13 +47,12 @@ import java.util.SortedMap;
  */
 public final class Groups {
     private final LoopContext context;
-    private final GroupRecords records;
     private final Declarations declarations;
     private final Map<String, ClusterRelease> releases = new HashMap<>();
 
     public Groups(LoopContext context, Declarations declarations) {
         this.context = context;
-        this.records = new GroupRecords(context);
+
         this.declarations = declarations;
     }
 
@@ -65,7 +71,7 @@ public final class Groups {
     }
 
     public void onRequest(Responder responder, ManagementRequest request) {
-        new GroupRequests(context, records, declarations, responder).onRequest(request);
+        new GroupRequests(context, this, declarations, responder).onRequest(request);
     }
 
     public void tick() {
@@ -99,8 +105,8 @@ public final class Groups {
         }
         if (context.options().adopt() || !nodes.isUnused()) {
             nodes.primary(Optional.empty())
-                    .ifPresent(primary ->
-                            observe(nodes.asShard(records.firstEpoch(nodes.name()), ShardState.OBSERVED, primary)));
+                    .ifPresent(
+                            primary -> observe(nodes.asShard(firstEpoch(nodes.name()), ShardState.OBSERVED, primary)));
         } else if (nodes.all().size() > context.options().desiredSize().replicas()
                 && BootGuardCheck.ofNewNodes(nodes.all()).isEmpty()) {
             plan(nodes);
@@ -109,17 +115,14 @@ public final class Groups {
 
     private void plan(GroupNodes nodes) {
         nodes.primaryOfNewGroup(context.options().failover().preferredZone())
-                .map(primary -> nodes.asShard(records.firstEpoch(nodes.name()), ShardState.FORMING, primary))
+                .map(primary -> nodes.asShard(firstEpoch(nodes.name()), ShardState.FORMING, primary))
                 .ifPresent(this::form);
     }
 
     /** A new generation affects all groups, so once there are any, only the operator's adoption begins one. */
     private void form(Shard group) {
         if (!context.isSuperseded(group)) {
-            change(
-                    group,
-                    "FORMATION_PLANNED",
-                    "Group " + group.id() + " is formed from " + GroupRecords.describe(group));
+            change(group, "FORMATION_PLANNED", "Group " + group.id() + " is formed from " + describe(group));
         } else if (context.state().map().shards().isEmpty()) {
             context.beginGeneration();
         } else {
@@ -143,10 +146,7 @@ public final class Groups {
     }
 
     private void observe(Shard group) {
-        change(
-                group,
-                "OBSERVED",
-                "Group " + group.id() + " runs without Slotkeeper, with " + GroupRecords.describe(group));
+        change(group, "OBSERVED", "Group " + group.id() + " runs without Slotkeeper, with " + describe(group));
     }
 
     private void yieldToOtherCoordinators(Shard group) {
@@ -167,7 +167,7 @@ public final class Groups {
         ShardView view = context.view(group);
         if (view.anyNode(Groups::isStillManaged)
                 && !context.isSuperseded(group)
-                && records.wasReleased(group)
+                && wasReleased(group)
                 && GroupChecks.ofRelease(view).isEmpty()) {
             releaseOf(group).advance();
         }
@@ -207,6 +207,43 @@ public final class Groups {
     }
 
     private void change(Shard group, String code, String text) {
-        context.propose(records.change(group, code, text));
+        context.propose(record(group.id(), Optional.of(group), new TreeMap<>(), code, text));
+    }
+
+    /** Builds the record that replaces a group in the current slot map, or removes it. */
+    GroupChanged record(
+            String name, Optional<Shard> after, SortedMap<NodeId, NodeConfig> original, String code, String text) {
+        return new GroupChanged(
+                name,
+                context.state().map().shard(name),
+                after,
+                original,
+                new ManagementModeChanged.Reason(code, text),
+                context.now().epochMillis());
+    }
+
+    /** Describes the roles, as the end of a sentence. */
+    static String describe(Shard group) {
+        String replicas = group.replicas().stream().map(Node::label).sorted().collect(Collectors.joining(", "));
+        return "primary " + group.primary().label()
+                + (group.replicas().isEmpty()
+                        ? " and no replica."
+                        : (group.replicas().size() == 1 ? " and replica " : " and replicas ") + replicas + ".");
+    }
+
+    /** Returns the epoch of a group that enters the map. It exceeds that of an earlier group with the same name. */
+    private long firstEpoch(String name) {
+        return 1 + context.state().electedEpochs().getOrDefault(name, 0L);
+    }
+
+    /** Returns whether the last change of the group that the history has, apart from observed roles, is a release. */
+    private boolean wasReleased(Shard group) {
+        return context.state().history().stream()
+                .filter(entry -> entry.shard().equals(group.id())
+                        && entry.event().equals(RecordType.GROUP_CHANGED.name())
+                        && !entry.code().equals("OBSERVED"))
+                .reduce((earlier, later) -> later)
+                .filter(entry -> entry.code().equals("RELEASED"))
+                .isPresent();
     }
 }

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /**
  * The completed, current and pending work of a slot migration. A new leader can resume the migration from this journal
@@ -111,18 +110,22 @@ public record MoveJournal(List<SlotMove> pending, List<SlotBatch> batches, int n
     }
 
     public MoveJournal handOver(int number, long keys, long bytes) {
-        int slots = batch(number).orElseThrow().move().slots().size();
-        return replace(
-                        number,
-                        w -> w.withState(w.state().isCopy() ? SlotBatch.State.SWITCHED : SlotBatch.State.HANDED_OVER))
-                .withProgress(progress.plus(slots, keys, bytes));
+        SlotBatch batch = batch(number).orElseThrow();
+        SlotBatch.State next = batch.state().isCopy() ? SlotBatch.State.SWITCHED : SlotBatch.State.HANDED_OVER;
+        Progress total = progress.plus(batch.move().slots().size(), keys, bytes);
+        return new MoveJournal(pending, withState(number, next).batches, nextBatch, total);
     }
 
     public MoveJournal rollBack(int number) {
-        return replace(
-                number,
-                w -> w.withState(
-                        w.state() == SlotBatch.State.OPEN ? SlotBatch.State.TAKING_BACK : SlotBatch.State.DISCARDING));
+        boolean open = hasBatch(number, SlotBatch.State.OPEN::equals);
+        return withState(number, open ? SlotBatch.State.TAKING_BACK : SlotBatch.State.DISCARDING);
+    }
+
+    public MoveJournal withState(int number, SlotBatch.State state) {
+        List<SlotBatch> next = batches.stream()
+                .map(batch -> batch.number() == number ? new SlotBatch(number, batch.move(), state) : batch)
+                .toList();
+        return new MoveJournal(pending, next, nextBatch, progress);
     }
 
     /**
@@ -132,22 +135,12 @@ public record MoveJournal(List<SlotMove> pending, List<SlotBatch> batches, int n
     public MoveJournal copy(int number) {
         SlotBatch batch = batch(number).orElseThrow();
         if (batch.state() == SlotBatch.State.OPEN) {
-            return replace(number, w -> w.withState(SlotBatch.State.COPYING));
+            return withState(number, SlotBatch.State.COPYING);
         }
         List<SlotBatch> others = new ArrayList<>(batches);
         others.remove(batch);
         others.add(new SlotBatch(nextBatch, batch.move(), SlotBatch.State.COPYING));
         return new MoveJournal(pending, others, nextBatch + 1, progress);
-    }
-
-    /** Sets the state {@link SlotBatch.State#ATOMIC}. */
-    public MoveJournal startAtomic(int number) {
-        return replace(number, w -> w.withState(SlotBatch.State.ATOMIC));
-    }
-
-    /** Cancels the rollback of a batch, because some keys have already reached the target. */
-    public MoveJournal cancelRollback(int number) {
-        return replace(number, w -> w.withState(SlotBatch.State.OPEN));
     }
 
     /**
@@ -179,20 +172,6 @@ public record MoveJournal(List<SlotMove> pending, List<SlotBatch> batches, int n
             }
         }
         moves.add(more);
-    }
-
-    private MoveJournal replace(int number, UnaryOperator<SlotBatch> change) {
-        return new MoveJournal(
-                pending,
-                batches.stream()
-                        .map(w -> w.number() == number ? change.apply(w) : w)
-                        .toList(),
-                nextBatch,
-                progress);
-    }
-
-    private MoveJournal withProgress(Progress next) {
-        return new MoveJournal(pending, batches, nextBatch, next);
     }
 
     private static List<SlotMove> without(List<SlotMove> moves, SlotMove taken) {

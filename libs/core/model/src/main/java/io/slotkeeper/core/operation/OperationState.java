@@ -5,26 +5,20 @@ import io.slotkeeper.core.map.Labeled;
 /** The lifecycle state of an operation. The names are stored in log records. */
 public enum OperationState implements Labeled {
     /** The operation waits for an earlier operation to end. */
-    QUEUED(false),
+    QUEUED,
     /** The operation is in progress. */
-    RUNNING(false),
+    RUNNING,
     /** The operator has paused the operation, or it has hit a problem that the operator must resolve. */
-    PAUSED(false),
+    PAUSED,
     /** The operation finishes or rolls back its open work, and starts nothing new. */
-    ABORTING(false),
+    ABORTING,
     /** The operation has completed. */
-    DONE(true),
+    DONE,
     /** The operation was aborted. Work that had already completed is kept. */
-    ABORTED(true);
-
-    private final boolean ended;
-
-    OperationState(boolean ended) {
-        this.ended = ended;
-    }
+    ABORTED;
 
     /** Returns whether this state is final. */
     public boolean ended() {
-        return ended;
+        return this == DONE || this == ABORTED;
     }
 }

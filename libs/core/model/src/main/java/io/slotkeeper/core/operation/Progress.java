@@ -12,7 +12,7 @@ public record Progress(int slotsDone, int slotsSkipped, long keys, long bytes) {
     /** The progress before any work is done. */
     public static final Progress NONE = new Progress(0, 0, 0, 0);
 
-    Progress plus(int slots, long moreKeys, long moreBytes) {
+    public Progress plus(int slots, long moreKeys, long moreBytes) {
         return new Progress(slotsDone + slots, slotsSkipped, keys + moreKeys, bytes + moreBytes);
     }
 

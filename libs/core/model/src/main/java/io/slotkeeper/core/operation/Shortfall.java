@@ -8,24 +8,17 @@ import java.util.Arrays;
  */
 public enum Shortfall {
     /** A removed node still has keys, functions or data files, or could not be reset. */
-    NODE_NOT_RETIRED(true),
+    NODE_NOT_RETIRED,
     /** Some nodes have not met the new nodes, have not forgotten the removed ones, or disagree about slot owners. */
-    NODES_DISAGREE(true),
+    NODES_DISAGREE,
     /** A removed node is down, and is emptied when it comes back. Or a node that has joined a group cannot sync yet. */
-    NODE_UNREACHABLE(false),
+    NODE_UNREACHABLE,
     /** Slots with big keys were skipped, as requested. */
-    SLOTS_SKIPPED(false);
-
-    private final boolean failure;
-
-    Shortfall(boolean failure) {
-        this.failure = failure;
-    }
+    SLOTS_SKIPPED;
 
     /** Returns whether a reason code means that the operator has to finish the work. */
     public static boolean isFailure(String code) {
-        return Arrays.stream(values())
-                .anyMatch(shortfall -> shortfall.failure && shortfall.name().equals(code));
+        return code.equals(NODE_NOT_RETIRED.name()) || code.equals(NODES_DISAGREE.name());
     }
 
     /** Returns whether a reason code is one of these constants. */

@@ -66,10 +66,6 @@ public record SlotBatch(int number, SlotMove move, State state) {
         Objects.requireNonNull(state);
     }
 
-    public SlotBatch withState(State next) {
-        return new SlotBatch(number, move, next);
-    }
-
     /** Returns whether the slot map lists these slots as migrating. */
     public boolean isOpen() {
         return state != State.HANDED_OVER && state != State.SWITCHED;

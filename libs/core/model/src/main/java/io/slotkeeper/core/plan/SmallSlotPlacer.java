@@ -6,15 +6,9 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 /** Levels the shards with runs of small slots, for {@link MemoryPlanner}. Each pair of shards exchanges one run. */
-final class SmallSlotPlacer {
+record SmallSlotPlacer(MemoryLayout layout) {
     /** One more range in the slot map is as undesirable as moving this many more slots for the same bytes. */
     private static final int RANGE_COST = 256;
-
-    private final MemoryLayout layout;
-
-    SmallSlotPlacer(MemoryLayout layout) {
-        this.layout = layout;
-    }
 
     void place() {
         double water = layout.waterLevel();

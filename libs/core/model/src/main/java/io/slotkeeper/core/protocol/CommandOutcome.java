@@ -41,13 +41,16 @@ public record CommandOutcome(
     public static CommandOutcome lost(boolean delivered) {
         return delivered
                 ? new CommandOutcome(Kind.UNKNOWN, "the agent did not answer in time", -1, Map.of(), Optional.empty())
-                : new CommandOutcome(Kind.NOT_DONE, "the agent is not connected", -1, Map.of(), Optional.empty());
+                : notSent("the agent is not connected");
     }
 
     /** Returns the outcome of a command that was not sent, because its permit no longer applies. */
     public static CommandOutcome voidPermit() {
-        return new CommandOutcome(
-                Kind.NOT_DONE, "the node or its shard has changed since the decision", -1, Map.of(), Optional.empty());
+        return notSent("the node or its shard has changed since the decision");
+    }
+
+    public static CommandOutcome notSent(String reason) {
+        return new CommandOutcome(Kind.NOT_DONE, reason, -1, Map.of(), Optional.empty());
     }
 
     public boolean done() {

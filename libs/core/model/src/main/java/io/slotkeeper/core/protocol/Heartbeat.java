@@ -58,11 +58,6 @@ public record Heartbeat(
                 level, report, leaseStatus, data, Optional.of(other), externalAddress, load, capabilities, group);
     }
 
-    /** Returns a copy with another group section. */
-    public Heartbeat withGroup(Optional<GroupReport> other) {
-        return new Heartbeat(level, report, leaseStatus, data, condition, externalAddress, load, capabilities, other);
-    }
-
     /** Returns a heartbeat without the optional sections. */
     public static Heartbeat of(int level, AgentReport report) {
         return new Heartbeat(

@@ -103,7 +103,7 @@ public sealed interface BatchRecord extends SlotMapRecord {
             requireBothActive(
                     state, current.journal().batch(batch).orElseThrow().move());
             return ApplyOutcome.unpublished(
-                    state.withJournal(current, current.journal().startAtomic(batch)));
+                    state.withJournal(current, current.journal().withState(batch, SlotBatch.State.ATOMIC)));
         }
     }
 
@@ -201,7 +201,7 @@ public sealed interface BatchRecord extends SlotMapRecord {
                     state, operation, batch, expected, "has no batch " + batch + " that can change direction");
             MoveJournal next = rollBack
                     ? current.journal().rollBack(batch)
-                    : current.journal().cancelRollback(batch);
+                    : current.journal().withState(batch, SlotBatch.State.OPEN);
             return ApplyOutcome.unpublished(state.withJournal(current, next));
         }
     }

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.raftlog;
 
+import io.slotkeeper.core.raftlog.OperationRecord.OperationStarted;
 import java.util.List;
 import java.util.Optional;
 

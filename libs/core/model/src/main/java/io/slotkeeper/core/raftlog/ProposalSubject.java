@@ -28,8 +28,8 @@ public final class ProposalSubject {
             case BatchRecord.BatchHandedOver handover -> batch(handover.operation(), handover.batch());
             case BatchRecord.BatchCutOver cutover -> of(cutover.handover());
             case BatchRecord.CopyEndChanged changed -> batch(changed.operation(), changed.batch());
-            case OperationChanged changed -> "operation " + changed.id();
-            case OperationReplanned replanned -> "operation " + replanned.id();
+            case OperationRecord.OperationChanged changed -> "operation " + changed.id();
+            case OperationRecord.OperationReplanned replanned -> "operation " + replanned.id();
             case NodeRecord.NodeRegistered registered ->
                 "node " + registered.node().id();
             case NodeRecord.NodeDropped dropped -> "node " + dropped.node();
@@ -46,14 +46,14 @@ public final class ProposalSubject {
             case NodeRecord.DownNodesChanged changed -> "down " + changed.shard();
             case NodeRecord.ExternalAddressChanged changed -> "outside " + changed.agent();
             case NodeRecord.NodeRetired retired -> "retired " + retired.node();
-            case OperationThrottled throttled -> "throttle " + throttled.id();
+            case OperationRecord.OperationThrottled throttled -> "throttle " + throttled.id();
             case MaintenanceRecord.PauseTimeUpdated updated -> "count " + updated.shard();
             case PublishTimed timed -> "timing " + timed.shard() + " " + timed.epoch();
             case ReplicationRecord.ReplicasRequired required -> "replicas " + required.shard();
             case NodeRecord.SentinelTargetChanged changed ->
                 "sentinel " + changed.node().hex();
             case SettingsReplaced replaced -> "settings " + replaced.shard();
-            case SlotsSkipped skipped ->
+            case OperationRecord.SlotsSkipped skipped ->
                 "skip " + skipped.operation() + " " + skipped.move().slots();
             case LayoutRecord.SlotsTaken taken -> "taken " + taken.shard();
             case ReplicationRecord.StandbyChanged changed -> "standby " + changed.node();
@@ -61,16 +61,16 @@ public final class ProposalSubject {
                     LayoutRecord.SizeChanged _,
                     LayoutRecord.ShardsPlanned _,
                     LeaderNoOp _,
-                    OperationStarted _,
+                    OperationRecord.OperationStarted _,
                     ManagementModeChanged _,
                     GenerationStarted _,
                     FeatureLevelRaised _,
                     ForeignChangeHandled _,
                     DeclarationChanged _,
-                    SiteDeclared _,
-                    SiteRetired _,
-                    SiteActivated _,
-                    StateCopied _ -> record.type().name();
+                    SiteRecord.SiteDeclared _,
+                    SiteRecord.SiteRetired _,
+                    SiteRecord.SiteActivated _,
+                    SiteRecord.StateCopied _ -> record.type().name();
         };
     }
 

@@ -27,17 +27,17 @@ public enum RecordType {
     PUBLISH_TIMED(9, PublishTimed.class),
     LEADER_PRESENT(10, LeaderNoOp.class),
     SIZE_CHANGED(11, LayoutRecord.SizeChanged.class),
-    OPERATION_STARTED(30, OperationStarted.class),
-    OPERATION_CHANGED(31, OperationChanged.class),
-    OPERATION_TUNED(32, OperationThrottled.class),
+    OPERATION_STARTED(30, OperationRecord.OperationStarted.class),
+    OPERATION_CHANGED(31, OperationRecord.OperationChanged.class),
+    OPERATION_TUNED(32, OperationRecord.OperationThrottled.class),
     WINDOWS_OPENED(33, BatchRecord.BatchesOpened.class),
     WINDOW_HANDED_OVER(34, BatchRecord.BatchHandedOver.class),
     WINDOW_TURNED(35, BatchRecord.BatchDirectionChanged.class),
     WINDOWS_CLOSED(36, BatchRecord.BatchesClosed.class),
-    SLOTS_SKIPPED(37, SlotsSkipped.class),
+    SLOTS_SKIPPED(37, OperationRecord.SlotsSkipped.class),
     SHARD_REMOVED(38, LayoutRecord.ShardRemoved.class),
     WINDOW_COPYING(39, BatchRecord.BatchCopyStarted.class),
-    OPERATION_REPLANNED(40, OperationReplanned.class),
+    OPERATION_REPLANNED(40, OperationRecord.OperationReplanned.class),
     WINDOW_ENTRUSTED(41, BatchRecord.AtomicMigrationStarted.class),
     WINDOW_SWITCHED(42, BatchRecord.BatchCutOver.class),
     COPY_END_CHANGED(43, BatchRecord.CopyEndChanged.class),
@@ -71,10 +71,10 @@ public enum RecordType {
     SETTINGS_REPLACED(72, SettingsReplaced.class),
     DATA_BOUNDS_CHANGED(73, ReplicationRecord.DataBoundsChanged.class, FeatureLevel.V0_5),
     PEERS_DROPPED(74, ReplicationRecord.PeersDropped.class, FeatureLevel.V0_5),
-    SITE_DECLARED(75, SiteDeclared.class, FeatureLevel.V0_5),
-    SITE_RETIRED(76, SiteRetired.class, FeatureLevel.V0_5),
-    SITE_ACTIVATED(77, SiteActivated.class, FeatureLevel.V0_5),
-    STATE_COPIED(78, StateCopied.class, FeatureLevel.V0_5);
+    SITE_DECLARED(75, SiteRecord.SiteDeclared.class, FeatureLevel.V0_5),
+    SITE_RETIRED(76, SiteRecord.SiteRetired.class, FeatureLevel.V0_5),
+    SITE_ACTIVATED(77, SiteRecord.SiteActivated.class, FeatureLevel.V0_5),
+    STATE_COPIED(78, SiteRecord.StateCopied.class, FeatureLevel.V0_5);
 
     private static final Map<Class<?>, RecordType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.record, Function.identity()));

@@ -20,12 +20,8 @@ public sealed interface SlotMapRecord
                 ElectionAborted,
                 DecisionRecorded,
                 PublishTimed,
-                OperationStarted,
-                OperationChanged,
-                OperationReplanned,
-                OperationThrottled,
+                OperationRecord,
                 BatchRecord,
-                SlotsSkipped,
                 MaintenanceRecord,
                 LeaderNoOp,
                 ManagementModeChanged,
@@ -34,10 +30,7 @@ public sealed interface SlotMapRecord
                 ReplicationRecord,
                 ForeignChangeHandled,
                 DeclarationChanged,
-                SiteDeclared,
-                SiteRetired,
-                SiteActivated,
-                StateCopied {
+                SiteRecord {
     default RecordType type() {
         return RecordType.of(this);
     }

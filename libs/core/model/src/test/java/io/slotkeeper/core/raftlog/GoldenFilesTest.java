@@ -38,7 +38,9 @@ import io.slotkeeper.core.raftlog.MaintenanceRecord.PauseTimeUpdated;
 import io.slotkeeper.core.raftlog.NodeRecord.DownNodesChanged;
 import io.slotkeeper.core.raftlog.NodeRecord.ExternalAddressChanged;
 import io.slotkeeper.core.raftlog.NodeRecord.SentinelTargetChanged;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationThrottled;
 import io.slotkeeper.core.raftlog.ReplicationRecord.StandbyChanged;
+import io.slotkeeper.core.raftlog.SiteRecord.SiteDeclared;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
 import java.io.InputStream;
@@ -245,7 +247,7 @@ class GoldenFilesTest {
                 new Golden("GroupReport", group, v -> ((GroupReport) v).encode(), GroupReport::decode),
                 new Golden(
                         "Heartbeat-group",
-                        SampleHeartbeats.bare("i1", 9).withGroup(Optional.of(group)),
+                        withGroup(SampleHeartbeats.bare("i1", 9), group),
                         v -> ((Heartbeat) v).encode(),
                         bytes -> new HeartbeatReader().read(bytes)),
                 new Golden("AgentReport", report, v -> ((AgentReport) v).encode(), AgentReport::decode),
@@ -394,5 +396,18 @@ class GoldenFilesTest {
         assertThat(mustRefuse)
                 .as("%s of %d bytes was accepted", golden, bytes.length)
                 .isFalse();
+    }
+
+    private static Heartbeat withGroup(Heartbeat bare, GroupReport group) {
+        return new Heartbeat(
+                bare.level(),
+                bare.report(),
+                bare.leaseStatus(),
+                bare.data(),
+                bare.condition(),
+                bare.externalAddress(),
+                bare.load(),
+                bare.capabilities(),
+                Optional.of(group));
     }
 }

@@ -3,6 +3,10 @@ package io.slotkeeper.core.raftlog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.raftlog.SiteRecord.SiteActivated;
+import io.slotkeeper.core.raftlog.SiteRecord.SiteDeclared;
+import io.slotkeeper.core.raftlog.SiteRecord.SiteRetired;
+import io.slotkeeper.core.raftlog.SiteRecord.StateCopied;
 import io.slotkeeper.core.raftlog.Sites.Role;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.raftlog.BatchRecord.BatchesOpened;
-import io.slotkeeper.core.raftlog.SlotsSkipped;
+import io.slotkeeper.core.raftlog.OperationRecord.SlotsSkipped;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.HashSet;

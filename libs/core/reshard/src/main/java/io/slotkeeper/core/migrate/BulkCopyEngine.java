@@ -2,9 +2,9 @@ package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.migrate.MigrationPort.Result;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.MoveLimits;
@@ -316,7 +316,7 @@ final class BulkCopyEngine extends MigrationEngine<BulkCopyEngine.Step> {
         return new MoveLimits(0, millis, 1, 0);
     }
 
-    private void send(Shard from, Shard to, CopyStep copyStep, MoveLimits limits, Consumer<Result> callback) {
+    private void send(Shard from, Shard to, CopyStep copyStep, MoveLimits limits, Consumer<CommandOutcome> callback) {
         AgentCommand command = copyCommand(to, copyStep, limits);
         sendCommand(from, command, limits.maxMillis() + COMMAND_TIMEOUT_MILLIS, result -> {
             if (result.done()) {

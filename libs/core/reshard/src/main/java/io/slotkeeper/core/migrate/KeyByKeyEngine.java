@@ -2,12 +2,12 @@ package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.migrate.MigrationPort.Result;
 import io.slotkeeper.core.operation.MoveObstacle;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.MigrationTraits;
 import io.slotkeeper.core.protocol.MoveLimits;
@@ -337,7 +337,7 @@ final class KeyByKeyEngine extends MigrationEngine<KeyByKeyEngine.Step> {
     }
 
     /** Returns whether the target has enough free memory for the batch. Without it, the target would evict keys or reject writes. */
-    private boolean checkMemory(Result reply, Shard to) {
+    private boolean checkMemory(CommandOutcome reply, Shard to) {
         OptionalLong left = PlanEstimator.memoryLeft(reply);
         boolean mayEvict = MoveChecks.allowedEvictions(port, batch.move())
                 .equals(Optional.of(SlotCommand.CopySlots.Evictions.SOURCE_AND_TARGET));

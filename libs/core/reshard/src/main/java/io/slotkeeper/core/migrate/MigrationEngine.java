@@ -6,9 +6,9 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
-import io.slotkeeper.core.migrate.MigrationPort.Result;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.OutboundCommand;
@@ -380,7 +380,7 @@ abstract class MigrationEngine<S extends Enum<S>> {
     }
 
     /** Sets the state of some slots on the shard's primary. */
-    final void sendSlotState(Shard shard, SlotStateChange change, long millis, Consumer<Result> callback) {
+    final void sendSlotState(Shard shard, SlotStateChange change, long millis, Consumer<CommandOutcome> callback) {
         if (port.isChangingPrimary(shard.id())) {
             waitReason = "shard " + shard.id() + " is " + shard.state().label();
             return;
@@ -407,7 +407,8 @@ abstract class MigrationEngine<S extends Enum<S>> {
      *
      * @param callback receives the result, unless the batch's state or a primary has changed meanwhile
      */
-    final void sendCommand(Node node, String shard, OutboundCommand command, long millis, Consumer<Result> callback) {
+    final void sendCommand(
+            Node node, String shard, OutboundCommand command, long millis, Consumer<CommandOutcome> callback) {
         commandPending = true;
         NodeId from = source;
         NodeId to = target;
@@ -427,7 +428,7 @@ abstract class MigrationEngine<S extends Enum<S>> {
     }
 
     /** Sends a command to the shard's primary. */
-    final void sendCommand(Shard shard, OutboundCommand command, long millis, Consumer<Result> callback) {
+    final void sendCommand(Shard shard, OutboundCommand command, long millis, Consumer<CommandOutcome> callback) {
         sendCommand(shard.primary(), shard.id(), command, millis, callback);
     }
 

@@ -6,6 +6,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationStatus;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -14,7 +15,6 @@ import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -131,7 +131,8 @@ public interface MigrationPort {
      * Sends a command on behalf of a shard, which need not be in the slot map. The callback runs exactly once, unless
      * leadership is lost first.
      */
-    void sendCommand(Node node, String shard, OutboundCommand command, long timeoutMillis, Consumer<Result> callback);
+    void sendCommand(
+            Node node, String shard, OutboundCommand command, long timeoutMillis, Consumer<CommandOutcome> callback);
 
     /** Proposes a record, unless a record with the same subject is pending. */
     boolean propose(SlotMapRecord record);
@@ -141,14 +142,4 @@ public interface MigrationPort {
 
     /** Schedules another step of the migrator, after this delay at the latest. */
     void wakeUp(long afterMillis);
-
-    /**
-     * The outcome of a command.
-     *
-     * @param done whether the command succeeded
-     * @param text the error, or empty on success
-     * @param stats the agent's stats, see {@link io.slotkeeper.core.protocol.MoveStats}; empty if the agent did not
-     *     reply
-     */
-    record Result(boolean done, String text, Map<String, Long> stats) {}
 }

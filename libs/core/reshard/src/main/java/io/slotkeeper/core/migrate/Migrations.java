@@ -17,6 +17,7 @@ import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Capability;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -27,7 +28,6 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.ProposalSubject;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
-import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.List;
@@ -218,16 +218,16 @@ public final class Migrations implements MigrationPort {
      */
     @Override
     public void sendCommand(
-            Node node, String shard, OutboundCommand command, long timeoutMillis, Consumer<Result> callback) {
+            Node node, String shard, OutboundCommand command, long timeoutMillis, Consumer<CommandOutcome> callback) {
         if (!leases.maySendCommand(node)) {
-            callback.accept(new Result(false, "its agent has just started", Map.of()));
+            callback.accept(CommandOutcome.notSent("its agent has just started"));
             return;
         }
         Optional<Shard> owner = context.state().map().shard(shard);
         long epoch = owner.map(context.state()::nextElectionEpoch).orElse(0L);
         long deadline = context.onAgentClock(node, context.now().nanosAfter(timeoutMillis));
         context.send(node, owner.map(Shard::id).orElse(""), epoch, command, deadline, timeoutMillis, outcome -> {
-            callback.accept(new Result(outcome.done(), outcome.text(), outcome.stats()));
+            callback.accept(outcome);
             reconcile();
         });
     }

@@ -3,6 +3,7 @@ package io.slotkeeper.core.migrate;
 import io.slotkeeper.core.loop.ActiveMigrations;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.operation.Progress;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.protocol.MoveProblem;
@@ -284,20 +285,13 @@ public final class Migrator implements ActiveMigrations {
                 .anyMatch(move -> move.from().equals(shard) || move.to().equals(shard));
     }
 
-    /** Returns the number of keys that this leader has seen migrate in batches that are still open. */
-    public long keysInOpenBatches() {
-        return engines.values().stream()
-                .filter(engine -> engine.batch.isOpen())
-                .mapToLong(engine -> engine.movedKeys)
-                .sum();
-    }
-
-    /** Returns the memory use in bytes of the keys that {@link #keysInOpenBatches()} counts. */
-    public long bytesInOpenBatches() {
-        return engines.values().stream()
-                .filter(engine -> engine.batch.isOpen())
-                .mapToLong(engine -> engine.movedBytes)
-                .sum();
+    /** Adds the keys that this leader has seen migrate in batches that are still open. */
+    public Progress withOpenBatches(Progress committed) {
+        Progress total = committed;
+        for (MigrationEngine<?> engine : engines.values()) {
+            total = engine.batch.isOpen() ? total.plus(0, engine.movedKeys, engine.movedBytes) : total;
+        }
+        return total;
     }
 
     /** Returns what the current operation is waiting for, as one clause; empty if nothing blocks it. */

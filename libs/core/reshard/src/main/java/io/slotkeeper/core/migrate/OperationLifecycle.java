@@ -13,8 +13,8 @@ import io.slotkeeper.core.operation.Shortfall;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.raftlog.LayoutRecord.ShardRemoved;
-import io.slotkeeper.core.raftlog.OperationChanged;
-import io.slotkeeper.core.raftlog.OperationReplanned;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationChanged;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationReplanned;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -8,6 +8,7 @@ import io.slotkeeper.core.operation.MoveObstacle;
 import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.MigrationTraits;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.ScanStats;
@@ -45,7 +46,7 @@ public record PlanEstimator(MigrationPort port) {
                 .distinct()
                 .toList();
         List<Optional<ScanStats>> slotStats = new ArrayList<>(Collections.nCopies(moves.size(), Optional.empty()));
-        Map<String, MigrationPort.Result> reports = new HashMap<>();
+        Map<String, CommandOutcome> reports = new HashMap<>();
         int[] pendingReplies = {moves.size() + shards.size() + 1};
         Runnable onReply = () -> {
             if (--pendingReplies[0] == 0) {
@@ -71,7 +72,7 @@ public record PlanEstimator(MigrationPort port) {
             OperationPlan plan,
             MoveSettings settings,
             List<Optional<ScanStats>> slotStats,
-            Map<String, MigrationPort.Result> reports) {
+            Map<String, CommandOutcome> reports) {
         Set<MoveObstacle> obstacles = new LinkedHashSet<>();
         List<OptionalLong> memoryLeft = new ArrayList<>();
         for (int i = 0; i < plan.moves().size(); i++) {
@@ -109,7 +110,7 @@ public record PlanEstimator(MigrationPort port) {
     }
 
     /** Queries the primary of a shard, or the future primary of a shard that the plan adds. */
-    private void askPrimary(OperationPlan plan, String id, Consumer<MigrationPort.Result> callback) {
+    private void askPrimary(OperationPlan plan, String id, Consumer<CommandOutcome> callback) {
         port.state()
                 .map()
                 .shard(id)
@@ -119,12 +120,11 @@ public record PlanEstimator(MigrationPort port) {
                 .ifPresentOrElse(
                         primary -> port.sendCommand(
                                 primary, id, new SlotCommand.CountKeys(SlotSet.empty()), TIMEOUT_MILLIS, callback),
-                        () -> callback.accept(
-                                new MigrationPort.Result(false, "it has no primary that responds", Map.of())));
+                        () -> callback.accept(CommandOutcome.notSent("it has no primary that responds")));
     }
 
     /** Returns the free memory in a node's reply to {@link SlotCommand.CountKeys}. */
-    static OptionalLong memoryLeft(MigrationPort.Result reply) {
+    static OptionalLong memoryLeft(CommandOutcome reply) {
         Long left = reply.stats().get(SlotCommand.CountKeys.MEMORY_LEFT);
         return left == null ? OptionalLong.empty() : OptionalLong.of(left);
     }

@@ -2,6 +2,7 @@ package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.MeasuringMethod;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotCommand.MeasureSlots;
@@ -117,7 +118,7 @@ public final class ShardMeasurement {
         port.sendCommand(node, shard.id(), command, COMMAND_TIMEOUT_MILLIS, this::onReply);
     }
 
-    private void onReply(MigrationPort.Result reply) {
+    private void onReply(CommandOutcome reply) {
         boolean valid = reply.done() && runId.equals(port.runId(node));
         if (!valid && node.equals(shard.primary())) {
             fail(node.address() + ": " + (reply.done() ? "the node has restarted" : reply.text()));

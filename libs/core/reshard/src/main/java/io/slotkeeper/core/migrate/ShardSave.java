@@ -3,6 +3,7 @@ package io.slotkeeper.core.migrate;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.MigrationTraits;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.MoveStats;
@@ -30,6 +31,7 @@ final class ShardSave {
     private final Map<Node, Boolean> persists = new HashMap<>();
     private final Set<Node> saved = new HashSet<>();
     private final Set<Node> awaitingReply = new HashSet<>();
+
     /** The primary's replication offset after the data that must be saved. */
     private OptionalLong offset = OptionalLong.empty();
 
@@ -107,7 +109,7 @@ final class ShardSave {
         });
     }
 
-    private void send(Node node, Shard shard, AgentCommand command, Consumer<MigrationPort.Result> onDone) {
+    private void send(Node node, Shard shard, AgentCommand command, Consumer<CommandOutcome> onDone) {
         if (failure.isPresent() || port.now().nanos() - retryAtNanos < 0 || !awaitingReply.add(node)) {
             return;
         }

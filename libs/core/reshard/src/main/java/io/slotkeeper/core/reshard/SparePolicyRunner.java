@@ -18,7 +18,7 @@ import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.plan.ReplicaPlacement;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.raftlog.ClusterState;
-import io.slotkeeper.core.raftlog.OperationStarted;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationStarted;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.RefusedException;
 import io.slotkeeper.core.slot.SlotSet;
@@ -41,6 +41,7 @@ public final class SparePolicyRunner {
     private final OperationPlanner planner;
     private List<Node> spares = List.of();
     private long sinceNanos;
+
     /** The last refusal, so that the history records it only once. */
     private String lastRefusal = "";
 

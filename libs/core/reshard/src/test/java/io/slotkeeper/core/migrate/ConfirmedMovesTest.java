@@ -15,7 +15,7 @@ import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.raftlog.Checkpoint;
 import io.slotkeeper.core.raftlog.CheckpointTaken;
 import io.slotkeeper.core.raftlog.InSyncSetEnded;
-import io.slotkeeper.core.raftlog.OperationStarted;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationStarted;
 import io.slotkeeper.core.raftlog.ReplicationRecord.StandbyChanged;
 import io.slotkeeper.core.raftlog.Safeguards;
 import io.slotkeeper.core.slot.SlotSet;

@@ -15,7 +15,7 @@ import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.raftlog.ElectionKind;
-import io.slotkeeper.core.raftlog.OperationStarted;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationStarted;
 import io.slotkeeper.core.raftlog.PrimaryActivated;
 import io.slotkeeper.core.raftlog.PrimaryElected;
 import io.slotkeeper.core.slot.SlotSet;

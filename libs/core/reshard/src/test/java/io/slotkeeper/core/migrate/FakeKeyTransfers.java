@@ -1,9 +1,10 @@
 package io.slotkeeper.core.migrate;
 
+import static io.slotkeeper.core.migrate.FakePort.outcomeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.migrate.MigrationPort.Result;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.SlotCommand;
@@ -18,15 +19,15 @@ final class FakeKeyTransfers {
         this.cluster = cluster;
     }
 
-    Result copySlots(FakeSlots from, SlotCommand.CopySlots command) {
+    CommandOutcome copySlots(FakeSlots from, SlotCommand.CopySlots command) {
         FakeSlots to = cluster.node(command.target().id());
         from.finished = from.finished.minus(command.slots());
         boolean importing = command.slots().stream().allMatch(to.importing::containsKey);
         if (command.step() == CopyStep.STOP) {
-            return new Result(true, "", new MoveStats(0, 0, 0, 0).toMap());
+            return outcomeOf(true, "", new MoveStats(0, 0, 0, 0).toMap());
         }
         if (cluster.refusal.isPresent() || !importing) {
-            return new Result(false, cluster.refusal.orElse("MOVED"), Map.of());
+            return outcomeOf(false, cluster.refusal.orElse("MOVED"), Map.of());
         }
         long moved = 0;
         for (int slot : command.slots().stream().toArray()) {
@@ -42,12 +43,12 @@ final class FakeKeyTransfers {
             from.finished = from.finished.union(command.slots());
             stats.putAll(FakeSlotNodes.COPIED.toMap());
         }
-        return new Result(true, "", stats);
+        return outcomeOf(true, "", stats);
     }
 
-    Result moveKeys(NodeId id, SlotCommand.MoveKeys command) {
+    CommandOutcome moveKeys(NodeId id, SlotCommand.MoveKeys command) {
         if (cluster.refusal.isPresent()) {
-            return new Result(false, cluster.refusal.get(), new MoveStats(0, 0, 1, 0).toMap());
+            return outcomeOf(false, cluster.refusal.get(), new MoveStats(0, 0, 1, 0).toMap());
         }
         FakeSlots from = cluster.node(id);
         FakeSlots to = cluster.node(command.target().id());
@@ -57,12 +58,12 @@ final class FakeKeyTransfers {
             boolean owned = command.target().id().equals(to.owners.get(slot));
             long keys = from.keys.getOrDefault(slot, 0L);
             if (keys > 0 && !open && !owned) {
-                return new Result(false, "MOVED", new MoveStats(moved, 0, 1, 0).toMap());
+                return outcomeOf(false, "MOVED", new MoveStats(moved, 0, 1, 0).toMap());
             }
             moved += keys;
             to.keys.merge(slot, keys, Long::sum);
             from.keys.remove(slot);
         }
-        return new Result(true, "", new MoveStats(moved, moved * 100, 0, 500).toMap());
+        return outcomeOf(true, "", new MoveStats(moved, moved * 100, 0, 500).toMap());
     }
 }

@@ -11,6 +11,7 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -19,7 +20,6 @@ import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.ProposalSubject;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
-import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.safety.Subject;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
@@ -248,7 +248,7 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     @Override
     public void sendCommand(
-            Node node, String shard, OutboundCommand outbound, long timeoutMillis, Consumer<Result> callback) {
+            Node node, String shard, OutboundCommand outbound, long timeoutMillis, Consumer<CommandOutcome> callback) {
         AgentCommand command = outbound.commandFor(new Subject(
                         node.id().hex(),
                         runId(node),
@@ -257,12 +257,12 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
         pending.add(new Pending(
                 node.agent() + " " + command,
                 () -> {
-                    Result result = command instanceof AgentCommand.Report && busy.containsKey(node.id())
-                            ? new Result(true, "", Map.of(AgentCommand.Report.OUTDATED, 1L))
+                    CommandOutcome result = command instanceof AgentCommand.Report && busy.containsKey(node.id())
+                            ? outcomeOf(true, "", Map.of(AgentCommand.Report.OUTDATED, 1L))
                             : execute(node.id(), command);
                     return () -> callback.accept(result);
                 },
-                () -> callback.accept(new Result(false, "the agent did not answer in time", Map.of()))));
+                () -> callback.accept(outcomeOf(false, "the agent did not answer in time", Map.of()))));
     }
 
     @Override
@@ -342,5 +342,10 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     boolean hasBatch(SlotBatch.State wanted) {
         return state.operations().batches().anyMatch(w -> w.state() == wanted);
+    }
+
+    static CommandOutcome outcomeOf(boolean done, String text, Map<String, Long> stats) {
+        CommandOutcome.Kind kind = done ? CommandOutcome.Kind.DONE : CommandOutcome.Kind.NOT_DONE;
+        return new CommandOutcome(kind, text, -1, stats, Optional.empty());
     }
 }

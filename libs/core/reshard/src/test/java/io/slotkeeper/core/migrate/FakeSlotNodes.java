@@ -1,12 +1,14 @@
 package io.slotkeeper.core.migrate;
 
+import static io.slotkeeper.core.migrate.FakePort.outcomeOf;
+
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.migrate.MigrationPort.Result;
 import io.slotkeeper.core.observation.OpenSlots;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.HistoryFork;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.MigrationTraits;
@@ -94,34 +96,34 @@ class FakeSlotNodes {
                 1 + nodes.values().stream().mapToLong(n -> n.configEpoch).max().orElse(0);
     }
 
-    Result execute(NodeId id, AgentCommand command) {
+    CommandOutcome execute(NodeId id, AgentCommand command) {
         if (down.contains(id)) {
-            return new Result(false, "the node does not answer", Map.of());
+            return outcomeOf(false, "the node does not answer", Map.of());
         }
         if (command instanceof SlotCommand.SetSlots set) {
             for (SlotStateChange slotState : set.slotStates()) {
                 for (int slot : slotState.slots().stream().toArray()) {
                     Optional<String> refused = setSlot(id, slot, slotState);
                     if (refused.isPresent()) {
-                        return new Result(false, refused.get(), Map.of());
+                        return outcomeOf(false, refused.get(), Map.of());
                     }
                 }
             }
-            return new Result(true, "", Map.of());
+            return outcomeOf(true, "", Map.of());
         }
         if (command instanceof SlotCommand.ScanSlots scan) {
             SlotSet found = scan.slots().intersect(bigSlots);
-            return new Result(true, "", new ScanStats(1, 100, found, found.isEmpty() ? 1 : 1 << 30).toMap());
+            return outcomeOf(true, "", new ScanStats(1, 100, found, found.isEmpty() ? 1 : 1 << 30).toMap());
         }
         if (command instanceof AgentCommand.BumpEpoch) {
             raiseEpoch(id);
         }
         if (command instanceof AgentCommand.PauseWrites) {
             pauseHandedOver(id);
-            return new Result(true, "", Map.of());
+            return outcomeOf(true, "", Map.of());
         }
         if (command instanceof AgentCommand.Report || command instanceof AgentCommand.BumpEpoch) {
-            return new Result(true, "", Map.of());
+            return outcomeOf(true, "", Map.of());
         }
         if (command instanceof SlotCommand.CountKeys count) {
             long keys = count.slots().stream()
@@ -132,12 +134,12 @@ class FakeSlotNodes {
             Optional.ofNullable(traits.get(id)).ifPresent(own -> stats.putAll(own.toMap()));
             fork.ifPresent(last -> stats.putAll(last.toMap()));
             memoryLeft.ifPresent(bytes -> stats.put(SlotCommand.CountKeys.MEMORY_LEFT, bytes));
-            return new Result(true, "", stats);
+            return outcomeOf(true, "", stats);
         }
         if (command instanceof SlotCommand.SaveData) {
             return saveFailure
-                    .map(text -> new Result(false, MoveProblem.SAVE_FAILED.message(text), Map.of()))
-                    .orElse(new Result(true, "", new MoveStats(0, 0, saving ? 1 : 0, 0).toMap()));
+                    .map(text -> outcomeOf(false, MoveProblem.SAVE_FAILED.message(text), Map.of()))
+                    .orElse(outcomeOf(true, "", new MoveStats(0, 0, saving ? 1 : 0, 0).toMap()));
         }
         if (command instanceof SlotCommand.CopySlots copy) {
             return transfers.copySlots(nodes.get(id), copy);
@@ -146,11 +148,11 @@ class FakeSlotNodes {
             if (change.sourceOnly()) {
                 nodes.get(id).giveAway(change.slots(), change.target().id());
             } else if (!isPrimary(change.target().id())) {
-                return new Result(false, "the target is gone, or follows another", Map.of());
+                return outcomeOf(false, "the target is gone, or follows another", Map.of());
             } else {
                 takeOver(change.target().id(), change.slots());
             }
-            return new Result(true, "", Map.of());
+            return outcomeOf(true, "", Map.of());
         }
         if (command instanceof SlotCommand.RestoreKeys restore) {
             return node(id).restore(node(restore.owner().id()), restore);

@@ -1,7 +1,9 @@
 package io.slotkeeper.core.migrate;
 
+import static io.slotkeeper.core.migrate.FakePort.outcomeOf;
+
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.migrate.MigrationPort.Result;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
@@ -41,19 +43,19 @@ final class FakeSlots {
         finished = finished.minus(slots);
     }
 
-    Result purge(NodeId id, SlotCommand.PurgeSlots command) {
+    CommandOutcome purge(NodeId id, SlotCommand.PurgeSlots command) {
         if (command.slots().stream().anyMatch(slot -> id.equals(owners.get(slot)))) {
-            return new Result(false, "the node owns them", Map.of());
+            return outcomeOf(false, "the node owns them", Map.of());
         }
         command.slots().stream().forEach(slot -> {
             copies.remove(slot);
             importing.remove(slot);
         });
-        return new Result(true, "", new MoveStats(0, 0, 0, 0).toMap());
+        return outcomeOf(true, "", new MoveStats(0, 0, 0, 0).toMap());
     }
 
     /** Restores one slot per command. Models an agent without state, which has restarted since the previous command. */
-    Result restore(FakeSlots owner, SlotCommand.RestoreKeys command) {
+    CommandOutcome restore(FakeSlots owner, SlotCommand.RestoreKeys command) {
         boolean deleted = command.copyEnd().equals(Optional.of(FakeSlotNodes.COPIED))
                 && command.slots().stream().anyMatch(owner.keys::containsKey);
         int[] missing = command.slots().stream()
@@ -62,6 +64,6 @@ final class FakeSlots {
         if (missing.length > 0) {
             owner.keys.put(missing[0], copies.get(missing[0]));
         }
-        return new Result(true, "", new MoveStats(0, 0, missing.length, 0).toMap());
+        return outcomeOf(true, "", new MoveStats(0, 0, missing.length, 0).toMap());
     }
 }

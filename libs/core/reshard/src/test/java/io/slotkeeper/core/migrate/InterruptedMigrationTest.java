@@ -12,7 +12,7 @@ import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.raftlog.ManagementMode;
 import io.slotkeeper.core.raftlog.ManagementModeChanged;
-import io.slotkeeper.core.raftlog.OperationChanged;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationChanged;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Random;

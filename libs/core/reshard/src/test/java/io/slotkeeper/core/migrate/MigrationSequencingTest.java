@@ -9,7 +9,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.raftlog.NodeRecord.NodeRegistered;
-import io.slotkeeper.core.raftlog.OperationThrottled;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationThrottled;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;

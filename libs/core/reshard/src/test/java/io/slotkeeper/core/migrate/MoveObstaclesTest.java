@@ -11,7 +11,7 @@ import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.operation.Shortfall;
 import io.slotkeeper.core.protocol.MigrationTraits;
-import io.slotkeeper.core.raftlog.OperationStarted;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationStarted;
 import io.slotkeeper.core.request.OperationCodec;
 import io.slotkeeper.core.request.OperationResult;
 import io.slotkeeper.core.slot.SlotSet;

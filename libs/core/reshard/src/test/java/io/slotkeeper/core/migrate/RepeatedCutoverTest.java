@@ -12,7 +12,7 @@ import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.raftlog.ClusterState;
-import io.slotkeeper.core.raftlog.OperationStarted;
+import io.slotkeeper.core.raftlog.OperationRecord.OperationStarted;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Random;

@@ -1,10 +1,12 @@
 package io.slotkeeper.core.migrate;
 
+import static io.slotkeeper.core.migrate.FakePort.outcomeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.MeasuringMethod;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotCommand.MeasureSlots;
@@ -24,7 +26,7 @@ class ShardMeasurementTest {
     private final List<ShardMeasurement> results = new ArrayList<>();
     private Node node;
     private Object command;
-    private Consumer<MigrationPort.Result> callback;
+    private Consumer<CommandOutcome> callback;
 
     @BeforeEach
     @SuppressWarnings("unchecked") // the last parameter of sendCommand has this type
@@ -36,7 +38,7 @@ class ShardMeasurementTest {
                     }
                     node = (Node) arguments[0];
                     command = arguments[2];
-                    callback = (Consumer<MigrationPort.Result>) arguments[4];
+                    callback = (Consumer<CommandOutcome>) arguments[4];
                     return null;
                 });
         ShardMeasurement.start(port, shard, results::add);
@@ -70,8 +72,8 @@ class ShardMeasurementTest {
 
     @Test
     void aFailureOnBothNodesGivesNoResult() {
-        callback.accept(new MigrationPort.Result(false, "NOPERM", Map.of()));
-        callback.accept(new MigrationPort.Result(false, "NOPERM", Map.of()));
+        callback.accept(outcomeOf(false, "NOPERM", Map.of()));
+        callback.accept(outcomeOf(false, "NOPERM", Map.of()));
 
         assertThat(result().failure()).hasValue(shard.primary().address() + ": NOPERM");
     }
@@ -101,7 +103,7 @@ class ShardMeasurementTest {
     }
 
     private void reply(Map<Integer, SlotUsage> usage, Map<String, Long> stats) {
-        callback.accept(new MigrationPort.Result(true, SlotUsage.format(usage), stats));
+        callback.accept(outcomeOf(true, SlotUsage.format(usage), stats));
     }
 
     private ShardMeasurement result() {
