@@ -52,7 +52,20 @@ final class HazelcastInternals {
 
                     @Override
                     public NodeExtension createNodeExtension(Node node) {
-                        return new Extension(node, authenticator);
+                        JoinVersionCheck versionCheck = new JoinVersionCheck(node);
+                        return new DefaultNodeExtension(node) {
+                            @Override
+                            public MemberSocketInterceptor getSocketInterceptor(EndpointQualifier endpoint) {
+                                return authenticator.orElseGet(() -> super.getSocketInterceptor(endpoint));
+                            }
+
+                            @Override
+                            public InboundHandler<?, ?>[] createInboundHandlers(
+                                    EndpointQualifier endpoint, ServerConnection connection, ServerContext context) {
+                                return new InboundHandler<?, ?>[] {new PacketDecoder(connection, versionCheck::dispatch)
+                                };
+                            }
+                        };
                     }
                 });
     }
@@ -106,28 +119,5 @@ final class HazelcastInternals {
         HazelcastInstanceImpl instance =
                 member instanceof HazelcastInstanceProxy proxy ? proxy.getOriginal() : (HazelcastInstanceImpl) member;
         return instance.node;
-    }
-
-    /** Authenticates connections, and passes their packets through a {@link JoinVersionCheck}. */
-    private static final class Extension extends DefaultNodeExtension {
-        private final Optional<MemberSocketInterceptor> authenticator;
-        private final JoinVersionCheck versionCheck;
-
-        Extension(Node node, Optional<MemberSocketInterceptor> authenticator) {
-            super(node);
-            this.authenticator = authenticator;
-            this.versionCheck = new JoinVersionCheck(node);
-        }
-
-        @Override
-        public MemberSocketInterceptor getSocketInterceptor(EndpointQualifier endpoint) {
-            return authenticator.orElseGet(() -> super.getSocketInterceptor(endpoint));
-        }
-
-        @Override
-        public InboundHandler<?, ?>[] createInboundHandlers(
-                EndpointQualifier endpoint, ServerConnection connection, ServerContext context) {
-            return new InboundHandler<?, ?>[] {new PacketDecoder(connection, versionCheck::dispatch)};
-        }
     }
 }
