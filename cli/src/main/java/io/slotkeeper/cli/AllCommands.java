@@ -1,8 +1,7 @@
 package io.slotkeeper.cli;
 
 import io.slotkeeper.cli.Cli.Entry;
-import io.slotkeeper.cli.command.BackupFolderCommand.BackupListCommand;
-import io.slotkeeper.cli.command.BackupFolderCommand.BackupReleaseCommand;
+import io.slotkeeper.cli.command.BackupFolderCommand;
 import io.slotkeeper.cli.command.BackupVerifyCommand;
 import io.slotkeeper.cli.command.CertsCommand;
 import io.slotkeeper.cli.command.CoordinatorCommand;
@@ -78,7 +77,7 @@ final class AllCommands {
                 new Entry(ManagementModeCommand.ObserveCommand.class),
                 new Entry(ManagementModeCommand.ReleaseCommand.class),
                 new Entry(MaintenanceCommand.DrainCommand.class),
-                new Entry(RollCommand.class, () -> new RollCommand(environment)),
+                new Entry(RollCommand.class),
                 new Entry(MaintenanceCommand.PauseCommand.class),
                 new Entry(MaintenanceCommand.ResumeCommand.class),
                 new Entry(QueryCommand.HistoryCommand.class),
@@ -98,11 +97,11 @@ final class AllCommands {
                 new Entry(DeclareCommand.FunctionsSetCommand.class),
                 new Entry(DeclareCommand.FunctionsRemoveCommand.class),
                 new Entry(DrillCommand.class),
-                new Entry(DataBackupCommand.class, () -> new DataBackupCommand(environment)),
-                new Entry(BackupListCommand.class, () -> new BackupListCommand(environment)),
-                new Entry(BackupReleaseCommand.class, () -> new BackupReleaseCommand(environment)),
-                new Entry(BackupVerifyCommand.class, () -> new BackupVerifyCommand(environment)),
-                new Entry(DataRestoreCommand.class, () -> new DataRestoreCommand(environment)),
+                new Entry(DataBackupCommand.class),
+                new Entry(BackupFolderCommand.BackupListCommand.class),
+                new Entry(BackupFolderCommand.BackupReleaseCommand.class),
+                new Entry(BackupVerifyCommand.class),
+                new Entry(DataRestoreCommand.class),
                 new Entry(ImportCommand.class),
                 new Entry(SetupCommand.class),
                 new Entry(InstallCommand.class),

@@ -36,12 +36,19 @@ public final class Cli {
 
     /** Creates a command line with all commands. */
     public Cli(Map<String, String> environment, ProcessLauncher launcher) {
-        this(environment, commandTree(AllCommands.entries(launcher, environment), true));
+        this(environment, AllCommands.entries(launcher, environment), true);
     }
 
-    private Cli(Map<String, String> environment, CommandLine root) {
+    private Cli(Map<String, String> environment, List<Entry> commands, boolean all) {
         this.environment = Map.copyOf(environment);
-        this.root = root;
+        this.root = new CommandLine(new Root(this.environment));
+        commands.forEach(command -> root.addSubcommand(command.factory().get()));
+        if (all) {
+            ServiceLoader.load(SubcommandProvider.class)
+                    .forEach(provider -> provider.commands().forEach(root::addSubcommand));
+        }
+        configureHelp(root);
+        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList());
     }
 
     /**
@@ -58,7 +65,7 @@ public final class Cli {
                 .flatMap(name -> all.stream().filter(command -> command.name().equals(name)))
                 .findFirst()
                 .filter(command -> !isConfigCommand(command.name()))
-                .map(command -> new Cli(environment, commandTree(List.of(command), false)))
+                .map(command -> new Cli(environment, List.of(command), false))
                 .orElseGet(() -> new Cli(environment, launcher));
     }
 
@@ -142,18 +149,6 @@ public final class Cli {
         return new Entry(RunHostAgentCommand.class, () -> new RunHostAgentCommand(launcher));
     }
 
-    private static CommandLine commandTree(List<Entry> commands, boolean all) {
-        CommandLine root = new CommandLine(new Root());
-        commands.forEach(command -> root.addSubcommand(command.factory().get()));
-        if (all) {
-            ServiceLoader.load(SubcommandProvider.class)
-                    .forEach(provider -> provider.commands().forEach(root::addSubcommand));
-        }
-        configureHelp(root);
-        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList());
-        return root;
-    }
-
     private static void configureHelp(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
         spec.versionProvider(new VersionText());
@@ -234,9 +229,21 @@ public final class Cli {
             mixinStandardHelpOptions = true,
             description = "Control plane for Redis and Valkey.",
             footer = {"", "Start with: slotkeeper quickstart"})
-    static final class Root implements Runnable {
+    static final class Root implements Runnable, Supplier<Map<String, String>> {
+        private final Map<String, String> environment;
+
         @Spec
         CommandSpec spec;
+
+        Root(Map<String, String> environment) {
+            this.environment = environment;
+        }
+
+        /** Returns the environment variables, for the subcommands. */
+        @Override
+        public Map<String, String> get() {
+            return environment;
+        }
 
         @Override
         public void run() {

@@ -1,11 +1,8 @@
 package io.slotkeeper.cli;
 
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
 
@@ -25,16 +22,13 @@ final class CommandList implements IHelpSectionRenderer {
 
     @Override
     public String render(Help help) {
-        Set<String> others = new LinkedHashSet<>(help.subcommands().keySet());
+        Map<String, Help> others = new LinkedHashMap<>(help.subcommands());
         Map<String, String> daily = new LinkedHashMap<>();
-        DAILY.stream()
-                .filter(command -> others.remove(command.get(0)))
-                .forEach(command -> daily.put(command.get(0), command.get(1)));
-        return help.createTextTable(daily)
-                + String.format("%nAll other commands:%n")
-                + help.commandList(help.subcommands().entrySet().stream()
-                        .filter(command -> others.contains(command.getKey()))
-                        .collect(Collectors.toMap(
-                                Map.Entry::getKey, Map.Entry::getValue, (one, same) -> one, LinkedHashMap::new)));
+        for (List<String> command : DAILY) {
+            if (others.remove(command.get(0)) != null) {
+                daily.put(command.get(0), command.get(1));
+            }
+        }
+        return help.createTextTable(daily) + String.format("%nAll other commands:%n") + help.commandList(others);
     }
 }

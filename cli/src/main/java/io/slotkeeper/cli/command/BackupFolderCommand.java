@@ -34,19 +34,12 @@ public abstract class BackupFolderCommand extends LocalCommand {
     @Mixin
     StorageFlags storageFlags;
 
-    private final Map<String, String> environment;
-
-    /** Creates the command, which takes the S3 settings from the environment. */
-    BackupFolderCommand(Map<String, String> environment) {
-        this.environment = environment;
-    }
-
     /** Receives one catalog for each series, and one for each backup outside a series. */
     abstract void run(List<Catalog> catalogs) throws IOException;
 
     @Override
     final void run() {
-        try (Storage storage = storageFlags.open(environment, terminal)) {
+        try (Storage storage = storageFlags.open(environment.get(), terminal)) {
             storage.watchdog().supervise(() -> {
                 run(catalogs(storage.folder(location)));
                 return true;
@@ -91,10 +84,6 @@ public abstract class BackupFolderCommand extends LocalCommand {
 
         @Mixin
         DataSetOption dataSet;
-
-        public BackupListCommand(Map<String, String> environment) {
-            super(environment);
-        }
 
         private record Row(Catalog.Entry entry, Optional<Manifest> manifest, String state, Optional<String> reason) {}
 
@@ -185,10 +174,6 @@ public abstract class BackupFolderCommand extends LocalCommand {
                 paramLabel = "BACKUP",
                 description = "Name or identity, as `backup list` shows it. Optional if LOCATION is one backup.")
         List<String> names = List.of();
-
-        public BackupReleaseCommand(Map<String, String> environment) {
-            super(environment);
-        }
 
         @Override
         void run(List<Catalog> catalogs) throws IOException {

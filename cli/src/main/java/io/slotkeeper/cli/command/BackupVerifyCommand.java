@@ -29,16 +29,10 @@ public final class BackupVerifyCommand extends LocalCommand {
     @Mixin
     BackupInput input;
 
-    private final Map<String, String> environment;
-
-    public BackupVerifyCommand(Map<String, String> environment) {
-        this.environment = environment;
-    }
-
     @Override
     void run() {
         input.read(
-                environment,
+                environment.get(),
                 terminal,
                 dataSet::name,
                 doubt -> terminal.message("Warning: " + doubt),

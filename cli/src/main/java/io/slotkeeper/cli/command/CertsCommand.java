@@ -92,13 +92,11 @@ public final class CertsCommand implements Callable<Integer> {
                 List<String> addresses = parts.length == 1
                         ? List.of()
                         : Arrays.stream(parts[1].split(",")).map(String::strip).toList();
-                addresses.stream()
-                        .filter(address -> !ADDRESS.matcher(address).matches())
-                        .findFirst()
-                        .ifPresent(invalid -> {
-                            throw new TypeConversionException(
-                                    "'" + invalid + "' is neither a host name nor an IP address");
-                        });
+                for (String address : addresses) {
+                    if (!ADDRESS.matcher(address).matches()) {
+                        throw new TypeConversionException("'" + address + "' is neither a host name nor an IP address");
+                    }
+                }
                 return new Member(name, addresses);
             }
         }
@@ -115,16 +113,14 @@ public final class CertsCommand implements Callable<Integer> {
                             + " --for-agent a1=10.0.0.4");
         }
         Set<String> names = new HashSet<>();
-        all.stream()
-                .map(Member::name)
-                .filter(name -> !names.add(name))
-                .findFirst()
-                .ifPresent(duplicate -> {
-                    throw new ParameterException(
-                            spec.commandLine(),
-                            "The certificate name " + duplicate
-                                    + " is used twice. Give each certificate a unique name.");
-                });
+        for (Member member : all) {
+            if (!names.add(member.name())) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "The certificate name " + member.name()
+                                + " is used twice. Give each certificate a unique name.");
+            }
+        }
         Terminal terminal = Terminal.of(spec);
         if (group != null && (!GroupReport.NAME.matcher(group).matches() || agents.isEmpty())) {
             throw new ParameterException(

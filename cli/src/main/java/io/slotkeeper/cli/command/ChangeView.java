@@ -23,29 +23,16 @@ public final class ChangeView {
     /** Returns the lines for a frame, each ending with a line break. The timestamp is the frame's arrival time. */
     public static String lines(Terminal terminal, JsonNode frame) {
         String type = Json.text(frame.path("type"));
-        return switch (type) {
-            case "snapshot" -> lines(terminal, frame, "snapshot");
-            case "change" -> lines(terminal, frame, Json.text(frame.path("cause")));
-            default -> "";
-        };
-    }
-
-    private static String lines(Terminal terminal, JsonNode frame, String cause) {
-        String head = "%s  %s  %s"
-                .formatted(
-                        TIME.format(LocalTime.now(ZoneId.systemDefault())),
-                        terminal.paint(Style.HEADING, pad("v" + Json.text(frame.path("version")), VERSION_WIDTH)),
-                        terminal.paint(
-                                cause.equals("snapshot") ? Style.FAINT : Style.WARNING, pad(cause, CAUSE_WIDTH)));
+        if (!type.equals("snapshot") && !type.equals("change")) {
+            return "";
+        }
+        String cause = type.equals("change") ? Json.text(frame.path("cause")) : type;
+        String head = TIME.format(LocalTime.now(ZoneId.systemDefault())) + "  "
+                + terminal.paint(Style.HEADING, pad("v" + Json.text(frame.path("version")), VERSION_WIDTH)) + "  "
+                + terminal.paint(cause.equals("snapshot") ? Style.FAINT : Style.WARNING, pad(cause, CAUSE_WIDTH));
         StringBuilder out = new StringBuilder();
-        Json.elements(frame.path("shards"))
-                .forEach(shard -> out.append(head)
-                        .append("  ")
-                        .append(shard(terminal, shard))
-                        .append('\n'));
-        Json.elements(frame.path("removedShards"))
-                .forEach(id ->
-                        out.append(head).append("  ").append(Json.text(id)).append(" removed\n"));
+        frame.path("shards").forEach(shard -> out.append(head + "  " + shard(terminal, shard) + "\n"));
+        frame.path("removedShards").forEach(id -> out.append(head + "  " + Json.text(id) + " removed\n"));
         return out.isEmpty() ? head.stripTrailing() + "\n" : out.toString();
     }
 

@@ -44,15 +44,11 @@ record CutOverPrompt(BufferedReader input, boolean terminal, Consumer<String> me
     /** Prints the prompt, and waits for the confirmation on a separate thread. */
     void start(Runnable onConfirmation) {
         messages.accept(terminal ? PROMPT : "Press Enter to cut over, now or later.");
-        Thread thread = new Thread(
-                () -> {
-                    if (awaitConfirmation()) {
-                        onConfirmation.run();
-                    }
-                },
-                "cut-over-prompt");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("cut-over-prompt").daemon().start(() -> {
+            if (awaitConfirmation()) {
+                onConfirmation.run();
+            }
+        });
     }
 
     /** Blocks until the confirmation arrives. Returns false if the input ends first. */

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.command;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.config.ByteSizeConverter;
 import io.slotkeeper.cli.config.CountConverter;
@@ -28,8 +29,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NotDirectoryException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -76,11 +75,7 @@ public final class DataBackupCommand extends ClientCommand {
     @Mixin
     RedisTlsOptions tls;
 
-    private final Map<String, String> environment;
-
-    public DataBackupCommand(Map<String, String> environment) {
-        this.environment = environment;
-    }
+    private Watchdog watchdog;
 
     @Override
     void run() {
@@ -89,34 +84,25 @@ public final class DataBackupCommand extends ClientCommand {
                 series.retention().isEmpty() || !to.equals(PIPE),
                 "--keep needs a directory or a bucket, so it cannot be used with --to -.");
         NodeAccess access = tls.access(login);
-        try (Storage storage = storageFlags.open(environment, terminal);
+        try (Storage storage = storageFlags.open(environment.get(), terminal);
                 WaitReports waits = new WaitReports(terminal)) {
-            Watchdog watchdog = storage.watchdog();
+            watchdog = storage.watchdog();
             Optional<Folder> folder =
-                    to.equals(PIPE) ? Optional.empty() : Optional.of(writing(watchdog, () -> checkedFolder(storage)));
+                    to.equals(PIPE) ? Optional.empty() : Optional.of(writing(() -> checkedFolder(storage)));
             DataScope data = send(() -> dataSet.select(client));
             Backup backup = new Backup(data, waits.watch(access), throttle, terminal::message);
             long startNanos = System.nanoTime();
             Optional<String> doubt;
             if (folder.isEmpty()) {
-                doubt = doubt(writing(
-                        watchdog, () -> save(backup, new ArchiveTarget(standardOutput(watchdog)), "standard output")));
+                doubt = writing(() -> save(backup, new ArchiveTarget(standardOutput()), "standard output"));
             } else if (series.retention().isEmpty()) {
-                doubt = doubt(writing(
-                        watchdog,
-                        () -> save(
-                                backup,
-                                FolderTarget.open(folder.get()),
-                                folder.get().toString())));
-                tidy(watchdog, () -> Housekeeping.afterSingleBackup(folder.get()));
+                doubt = writing(() -> save(backup, FolderTarget.open(folder.get()), folder.get()));
+                tidy(() -> Housekeeping.afterSingleBackup(folder.get()));
             } else {
-                doubt = saveInSeries(backup, data, new BackupSeries(folder.get(), data.group()), watchdog);
+                doubt = saveInSeries(backup, data, new BackupSeries(folder.get(), data.group()));
             }
-            report(
-                    data,
-                    doubt.isPresent() ? "suspect" : "good",
-                    doubt.orElse(""),
-                    Duration.ofNanos(System.nanoTime() - startNanos));
+            Duration age = Duration.ofNanos(System.nanoTime() - startNanos);
+            report(data, doubt.isPresent() ? "suspect" : "good", doubt.orElse(null), age);
         }
     }
 
@@ -128,7 +114,7 @@ public final class DataBackupCommand extends ClientCommand {
         return folder;
     }
 
-    private static OutputStream standardOutput(Watchdog watchdog) {
+    private OutputStream standardOutput() {
         return new FileOutputStream(FileDescriptor.out) {
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
@@ -138,7 +124,7 @@ public final class DataBackupCommand extends ClientCommand {
     }
 
     /** Runs a step that the backup depends on. */
-    private <T> T writing(Watchdog watchdog, Watchdog.Step<T> step) {
+    private <T> T writing(Watchdog.Step<T> step) {
         try {
             return watchdog.supervise(step);
         } catch (NotDirectoryException | FileAlreadyExistsException e) {
@@ -150,7 +136,7 @@ public final class DataBackupCommand extends ClientCommand {
     }
 
     /** Runs a step whose failure leaves the backup usable. */
-    private void tidy(Watchdog watchdog, Watchdog.Action step) {
+    private void tidy(Watchdog.Action step) {
         try {
             watchdog.supervise(() -> {
                 step.run();
@@ -163,14 +149,14 @@ public final class DataBackupCommand extends ClientCommand {
     }
 
     /** Returns why the new backup may lack data. */
-    private Optional<String> saveInSeries(Backup backup, DataScope data, BackupSeries target, Watchdog watchdog) {
-        tidy(watchdog, target::removeAbandoned);
+    private Optional<String> saveInSeries(Backup backup, DataScope data, BackupSeries target) {
+        tidy(target::removeAbandoned);
         Instant start;
         AtomicReference<Optional<String>> doubt = new AtomicReference<>();
         try {
-            start = writing(watchdog, target::awaitFreeName);
+            start = writing(target::awaitFreeName);
             Folder folder = target.folderFor(start);
-            doubt.set(doubt(writing(watchdog, () -> save(backup, FolderTarget.openNew(folder), folder.toString()))));
+            doubt.set(writing(() -> save(backup, FolderTarget.openNew(folder), folder)));
         } catch (CommandFailure e) {
             report(data, "failed", e.getMessage(), Duration.ZERO);
             throw e;
@@ -180,7 +166,7 @@ public final class DataBackupCommand extends ClientCommand {
         if (retention.isEmpty()) {
             terminal.message("No older backup was deleted, because this one may lack data.");
         }
-        tidy(watchdog, () -> {
+        tidy(() -> {
             Housekeeping housekeeping = new Housekeeping(target, start, series.dropRule(), terminal::message);
             housekeeping.doubt().ifPresent(drop -> {
                 doubt.set(Optional.of("It may lack data: " + drop + "."));
@@ -195,26 +181,20 @@ public final class DataBackupCommand extends ClientCommand {
         return doubt.get();
     }
 
-    private static Optional<String> doubt(BackupContents contents) {
-        return contents.incompleteDataWarnings().stream().findFirst();
-    }
-
     /** Reports the outcome to the coordinators, which raise the alerts. */
     private void report(DataScope data, String outcome, String text, Duration age) {
-        Map<String, Object> body = new LinkedHashMap<>(Map.of("outcome", outcome, "ageMillis", age.toMillis()));
-        data.group().ifPresent(name -> body.put("group", name));
-        if (!text.isEmpty()) {
-            body.put("text", text);
-        }
+        ObjectNode body = Json.object().put("outcome", outcome).put("ageMillis", age.toMillis());
+        body.put("group", data.group().orElse(null)).put("text", "".equals(text) ? null : text);
         try {
-            data.client().post("/v1/backups", Json.write(body), REPORT_TIMEOUT);
+            data.client().post("/v1/backups", body, REPORT_TIMEOUT);
         } catch (CommandFailure e) {
             terminal.message(
                     "Warning: the coordinators have not recorded this backup for their alerts: " + e.getMessage());
         }
     }
 
-    private BackupContents save(Backup backup, BackupTarget target, String location) throws IOException {
+    /** Returns why the new backup may lack data. */
+    private Optional<String> save(Backup backup, BackupTarget target, Object location) throws IOException {
         Backup.Result result;
         try (target) {
             result = send(() -> backup.run(target));
@@ -236,7 +216,7 @@ public final class DataBackupCommand extends ClientCommand {
                         + Units.count(contents.databases().size(), "database"))
                 .orElse(Units.count(manifest.dumps().size(), "shard") + keys);
         terminal.message("Saved " + saved + ", " + Units.bytes(manifest.bytes()) + ", to " + location + ".");
-        return contents;
+        return contents.incompleteDataWarnings().stream().findFirst();
     }
 
     /** The flags that make a backup part of a series. */

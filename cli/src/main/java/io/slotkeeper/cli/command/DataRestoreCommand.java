@@ -13,7 +13,6 @@ import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -119,12 +118,7 @@ public final class DataRestoreCommand extends ClientCommand {
     @Mixin
     RedisTlsOptions tls;
 
-    private final Map<String, String> environment;
     private DataScope selected;
-
-    public DataRestoreCommand(Map<String, String> environment) {
-        this.environment = environment;
-    }
 
     @Override
     void run() {
@@ -135,10 +129,10 @@ public final class DataRestoreCommand extends ClientCommand {
         require(!skipManaged || !changeOtherGroups, "Use either --skip-managed or --change-other-groups.");
         NodeAccess access = tls.access(login);
         input.read(
-                environment,
+                environment.get(),
                 terminal,
-                () -> send(() -> select()).group(),
-                doubt -> confirm(doubt),
+                () -> send(this::select).group(),
+                this::confirm,
                 source -> report(source, send(() -> {
                     DataScope data = select();
                     Optional<SlotSet> chosenSlots = Stream.concat(
@@ -222,14 +216,13 @@ public final class DataRestoreCommand extends ClientCommand {
     private void report(BackupSource source, RestoreResult result) {
         String expired = result.expired() == 0 ? "" : "; " + result.expired() + " had expired";
         if (output.json()) {
-            Map<String, Object> json = new LinkedHashMap<>();
-            json.put("dryRun", dryRun);
-            json.put("restored", result.restored());
-            json.put("present", result.present());
-            json.put("unreadable", result.unreadable());
-            json.put("expired", result.expired());
-            json.put("problems", result.problems());
-            terminal.line(Json.write(json));
+            terminal.line(Json.write(Json.object()
+                    .put("dryRun", dryRun)
+                    .put("restored", result.restored())
+                    .put("present", result.present())
+                    .put("unreadable", result.unreadable())
+                    .put("expired", result.expired())
+                    .putPOJO("problems", result.problems())));
         } else if (dryRun) {
             terminal.line(
                     source + " is intact, and up to " + result.restored() + " keys would be restored" + expired + ".");

@@ -1,10 +1,13 @@
 package io.slotkeeper.cli.command;
 
 import io.slotkeeper.commandline.Terminal;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** Base class of commands that run once and exit. */
@@ -14,6 +17,10 @@ abstract class LocalCommand implements Callable<Integer> {
 
     @Mixin
     StandardOptions standard;
+
+    /** The top-level command, which has the environment variables. */
+    @ParentCommand
+    Supplier<Map<String, String>> environment;
 
     Terminal terminal;
 

@@ -11,6 +11,7 @@ import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.core.operation.Shortfall;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Formats operations as text and tables. */
@@ -52,13 +53,11 @@ final class OperationView {
         } else {
             printState(terminal, answer);
         }
-        Table moves = answer.path("dryRun").asBoolean() ? movesWithSizes(answer) : moves(answer);
-        terminal.block(moves.isEmpty() ? "" : moves.render(terminal.ansi()));
+        terminal.block(moves(answer).render(terminal.ansi()));
         if (answer.has("memory")) {
             printMemory(terminal, answer.path("memory"));
         }
-        Json.elements(answer.path("problems"))
-                .forEach(problem -> terminal.line(terminal.paint(Style.WARNING, Json.text(problem.path("text")))));
+        answer.path("problems").forEach(problem -> warn(terminal, Json.text(problem.path("text"))));
     }
 
     /** Returns the state, with the reason code if the operation is done but has left work undone. */
@@ -102,34 +101,30 @@ final class OperationView {
         return text.isEmpty() || text.endsWith(".") ? text : text + ".";
     }
 
+    /** A plan also has key counts and sizes, so that the operator sees big keys before they block a node. */
     private static Table moves(JsonNode answer) {
-        Table moves = new Table("FROM", "TO", "COUNT>", "SLOTS");
-        Json.elements(answer.path("moves"))
-                .forEach(move -> moves.row(
-                        Cell.of(Json.text(move.path("from"))),
-                        Cell.of(Json.text(move.path("to"))),
-                        Cell.of(Json.text(move.path("count"))),
-                        Cell.of(Json.slots(move.path("slots")))));
+        boolean planned = answer.path("dryRun").asBoolean();
+        Table moves = planned
+                ? new Table("FROM", "TO", "COUNT>", "KEYS>", "MEMORY>", "LARGEST KEY>", "BIG KEYS IN", "SLOTS")
+                : new Table("FROM", "TO", "COUNT>", "SLOTS");
+        for (JsonNode move : answer.path("moves")) {
+            List<Cell> cells = cells(move, "from", "to", "count");
+            if (planned) {
+                cells.add(Cell.of(move.path("keys").asText("-")));
+                cells.add(Cell.of(bytes(move, "bytes")));
+                cells.add(Cell.of(bytes(move, "biggestKeyBytes")));
+                cells.add(Cell.of(Json.slots(move.path("bigKeySlots"))));
+            }
+            cells.add(Cell.of(Json.slots(move.path("slots"))));
+            moves.row(cells.toArray(Cell[]::new));
+        }
         return moves;
     }
 
-    /**
-     * Returns the planned migrations with key counts and sizes, so that the operator sees big keys before they block a
-     * node.
-     */
-    private static Table movesWithSizes(JsonNode answer) {
-        Table moves = new Table("FROM", "TO", "COUNT>", "KEYS>", "MEMORY>", "LARGEST KEY>", "BIG KEYS IN", "SLOTS");
-        Json.elements(answer.path("moves"))
-                .forEach(move -> moves.row(
-                        Cell.of(Json.text(move.path("from"))),
-                        Cell.of(Json.text(move.path("to"))),
-                        Cell.of(Json.text(move.path("count"))),
-                        Cell.of(move.path("keys").asText("-")),
-                        Cell.of(Units.bytes(move.path("bytes").asLong(-1))),
-                        Cell.of(Units.bytes(move.path("biggestKeyBytes").asLong(-1))),
-                        Cell.of(Json.slots(move.path("bigKeySlots"))),
-                        Cell.of(Json.slots(move.path("slots")))));
-        return moves;
+    private static List<Cell> cells(JsonNode json, String... fields) {
+        return Stream.of(fields)
+                .map(field -> Cell.of(Json.text(json.path(field))))
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     private static String progressSummary(JsonNode operation) {
@@ -171,17 +166,12 @@ final class OperationView {
                 ? new Table("ID>", "KIND", "STATE", "STARTED", "REASON")
                 : new Table("ID>", "KIND", "STATE", "SLOTS>", "DONE>", "KEYS>", "STARTED", "REASON");
         for (JsonNode operation : answer.path("operations")) {
-            List<Cell> cells = new ArrayList<>();
-            cells.add(Cell.of(Json.text(operation.path("id"))));
-            cells.add(Cell.of(Json.text(operation.path("kind"))));
+            List<Cell> cells = cells(operation, "id", "kind");
             cells.add(Cell.of(state(operation), style(state(operation))));
             if (!groups) {
-                Stream.of("slots", "slotsDone", "keys")
-                        .forEach(name -> cells.add(
-                                Cell.of(Json.text(operation.path("progress").path(name)))));
+                cells.addAll(cells(operation.path("progress"), "slots", "slotsDone", "keys"));
             }
-            cells.add(Cell.of(Json.text(operation.path("startedAt"))));
-            cells.add(Cell.of(Json.text(operation.path("reason"))));
+            cells.addAll(cells(operation, "startedAt", "reason"));
             table.row(cells.toArray(Cell[]::new));
         }
         terminal.block(table.isEmpty() ? "There are no operations yet.\n" : table.render(terminal.ansi()));
@@ -207,12 +197,13 @@ final class OperationView {
                     "Slot " + Json.text(slot.path("slot")) + " on shard " + Json.text(slot.path("shard")) + " holds "
                             + bytes(slot, "bytes") + " and is too large to help: a slot cannot be split.");
         }
-        Json.elements(memory.path("shards"))
-                .filter(shard -> shard.path("limitedByMaxmemory").asBoolean())
-                .forEach(shard -> warn(
+        for (JsonNode shard : memory.path("shards")) {
+            if (shard.path("limitedByMaxmemory").asBoolean()) {
+                warn(
                         terminal,
-                        "Shard " + Json.text(shard.path("shard"))
-                                + " stays below its share because of its maxmemory."));
+                        "Shard " + Json.text(shard.path("shard")) + " stays below its share because of its maxmemory.");
+            }
+        }
     }
 
     private static Table shards(JsonNode memory) {

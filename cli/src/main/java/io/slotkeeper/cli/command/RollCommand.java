@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,8 +28,6 @@ public final class RollCommand extends ClientCommand {
     private static final Duration SETTLE = Duration.ofSeconds(30);
     private static final Duration STEADY = Duration.ofSeconds(1);
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
-
-    private final Map<String, String> environment;
 
     @Option(
             names = "--exec",
@@ -123,11 +120,6 @@ public final class RollCommand extends ClientCommand {
             description = "File for the progress. Default: one per cluster in ~/.local/state/slotkeeper.")
     Path stateFile;
 
-    /** Creates the command with the environment from which that of the user's command is derived. */
-    public RollCommand(Map<String, String> environment) {
-        this.environment = Map.copyOf(environment);
-    }
-
     @Override
     void run() {
         RollSettings settings = settings();
@@ -174,6 +166,6 @@ public final class RollCommand extends ClientCommand {
                         Collections.min(List.of(SETTLE, timeout)),
                         STEADY),
                 Optional.ofNullable(stateFile),
-                environment);
+                environment.get());
     }
 }

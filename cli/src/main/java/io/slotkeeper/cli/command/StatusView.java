@@ -26,25 +26,26 @@ public final class StatusView {
 
     /** Returns the cluster summary: two or more lines, each ending with a line break. */
     public static String summary(Terminal terminal, JsonNode status, int columns) {
-        Style style = status.path("ready").asBoolean() ? Style.GOOD : Style.WARNING;
-        return terminal.paint(style, Json.text(status.path("phase"))) + "  version "
+
+        List<String> lines = new ArrayList<>();
+        lines.add(terminal.paint(readiness(status), Json.text(status.path("phase"))) + "  version "
                 + Json.text(status.path("version")) + "  leader "
                 + (status.hasNonNull("leader") ? Json.text(status.path("leader")) : "none")
-                + (status.hasNonNull("clusterName") ? "  cluster " + Json.text(status.path("clusterName")) : "") + "\n"
-                + String.join("\n", TextWrap.lines(Json.text(status.path("text")), columns)) + "\n"
-                + (status.path("insecure").asBoolean()
-                        ? terminal.paint(Style.WARNING, "insecure: anyone who reaches the ports has admin access")
-                                + "\n"
-                        : "")
-                + (status.has("standby")
-                        ? terminal.paint(
-                                        status.path("standby").path("ready").asBoolean() ? Style.GOOD : Style.WARNING,
-                                        standby(status.path("standby")))
-                                + "\n"
-                        : "")
-                + Json.elements(status.path("pauses"))
-                        .map(pause -> terminal.paint(Style.WARNING, pause(pause, hasGroups(status))) + "\n")
-                        .collect(Collectors.joining());
+                + (status.hasNonNull("clusterName") ? "  cluster " + Json.text(status.path("clusterName")) : ""));
+        lines.add(String.join("\n", TextWrap.lines(Json.text(status.path("text")), columns)));
+        if (status.path("insecure").asBoolean()) {
+            lines.add(terminal.paint(Style.WARNING, "insecure: anyone who reaches the ports has admin access"));
+        }
+        if (status.has("standby")) {
+            lines.add(terminal.paint(readiness(status.path("standby")), standby(status.path("standby"))));
+        }
+        status.path("pauses")
+                .forEach(pause -> lines.add(terminal.paint(Style.WARNING, pause(pause, hasGroups(status)))));
+        return String.join("\n", lines) + "\n";
+    }
+
+    private static Style readiness(JsonNode json) {
+        return json.path("ready").asBoolean() ? Style.GOOD : Style.WARNING;
     }
 
     /** Describes the field {@code standby} of an answer in one line. */

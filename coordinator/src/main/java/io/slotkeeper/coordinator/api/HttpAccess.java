@@ -12,17 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Checks the token of each request. The health endpoints, which load balancers and kubelets call, need no token. */
-final class HttpAccess {
+record HttpAccess(Access access) {
     private static final Set<String> PUBLIC = Set.of("/health/live", "/health/ready");
 
     private static final String TOKEN_PROTOCOL = "slotkeeper.token.";
     private static final String CALLER = "slotkeeper.caller";
-
-    private final Access access;
-
-    HttpAccess(Access access) {
-        this.access = access;
-    }
 
     void check(RoutingContext ctx) {
         ctx.put(

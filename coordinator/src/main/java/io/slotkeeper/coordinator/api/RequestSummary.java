@@ -14,7 +14,6 @@ import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.Request;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -38,58 +37,36 @@ record RequestSummary(Optional<String> shard, String text, Effect effect) {
     }
 
     static RequestSummary of(Request<?> request, ClusterState state) {
-        if (request instanceof PromotionRequest promotion) {
-            String kind = promotion.kind() == ElectionKind.SWITCHOVER ? "a switchover" : "a failover";
-            return ofShard(promotion.shard(), kind + (promotion.force() ? " with force" : ""), promotion.dryRun());
-        }
-        if (request instanceof ManagementRequest management) {
-            return ofShard(
-                    management.group().orElse(""), "`" + management.action().label() + "`", management.dryRun());
-        }
-        if (request instanceof DrillRequest drill) {
-            Optional<String> shard = drill.fault().target() == DrillFault.Target.SHARD
-                    ? Optional.of(drill.target())
-                    : shardOf(drill.target(), state);
-            return new RequestSummary(
-                    shard, "the drill " + ApiJson.label(drill.fault()), drill.dryRun() ? Effect.NONE : Effect.ALWAYS);
-        }
-        return request instanceof OperationRequest operation
-                ? ofOperation(operation, state)
-                : ofMaintenance((MaintenanceRequest) request, state);
-    }
-
-    private static RequestSummary ofOperation(OperationRequest request, ClusterState state) {
-        if (request instanceof OperationRequest.Control control) {
-            return new RequestSummary(
-                    state.operations()
-                            .find(control.id())
-                            .map(operation -> operation.plan().shard())
-                            .filter(id -> !id.isEmpty()),
-                    "to " + control.action().name().toLowerCase(Locale.ROOT) + " operation " + control.id(),
-                    Effect.ALWAYS);
-        }
-        OperationRequest.Start start = (OperationRequest.Start) request;
-        // The planner refuses to add a spare to a group that its agent does not name.
-        Set<String> shards = start.nodes().stream()
-                .map(node ->
-                        shardOf(node, state).orElse(start.kind() == OperationKind.ADD_REPLICA ? start.shard() : ""))
-                .collect(Collectors.toCollection(HashSet::new));
-        if (!start.shard().isEmpty()) {
-            shards.add(start.shard());
-        }
-        return ofShard(
-                shards.size() == 1 ? shards.iterator().next() : "",
-                "the operation " + start.kind().label(),
-                start.dryRun());
-    }
-
-    private static RequestSummary ofMaintenance(MaintenanceRequest request, ClusterState state) {
         return switch (request) {
+            case PromotionRequest promotion -> {
+                String kind = promotion.kind() == ElectionKind.SWITCHOVER ? "a switchover" : "a failover";
+                yield ofShard(promotion.shard(), kind + (promotion.force() ? " with force" : ""), promotion.dryRun());
+            }
+            case ManagementRequest(var action, boolean dryRun, var group) ->
+                ofShard(group.orElse(""), "`" + action.label() + "`", dryRun);
+            case DrillRequest(var fault, String target, long forMillis, boolean dryRun) ->
+                new RequestSummary(
+                        fault.target() == DrillFault.Target.SHARD ? Optional.of(target) : shardOf(target, state),
+                        "the drill " + ApiJson.label(fault),
+                        dryRun ? Effect.NONE : Effect.ALWAYS);
+            case OperationRequest.Control(long id, var action, long keysPerSecond) ->
+                new RequestSummary(
+                        state.operations()
+                                .find(id)
+                                .map(operation -> operation.plan().shard())
+                                .filter(shard -> !shard.isEmpty()),
+                        "to " + ApiJson.label(action) + " operation " + id,
+                        Effect.ALWAYS);
+            case OperationRequest.Start start ->
+                ofShard(
+                        onlyShardOf(start, state),
+                        "the operation " + start.kind().label(),
+                        start.dryRun());
             case MaintenanceRequest.Pause pause -> ofShard(pause.shard(), "a maintenance pause", false);
             case MaintenanceRequest.Resume resume -> ofShard(resume.shard(), "the end of a maintenance pause", false);
             case MaintenanceRequest.Drain drain ->
                 ofShard(shardOf(drain.node(), state).orElse(""), "a drain of " + drain.node(), drain.dryRun());
-            case MaintenanceRequest.ExclusiveDrain exclusive -> ofMaintenance(exclusive.drain(), state);
+            case MaintenanceRequest.ExclusiveDrain exclusive -> of(exclusive.drain(), state);
             case MaintenanceRequest.Undrain undrain ->
                 ofShard(shardOf(undrain.node(), state).orElse(""), "the end of the drain of " + undrain.node(), false);
             case MaintenanceRequest.Reassign reassign ->
@@ -103,10 +80,23 @@ record RequestSummary(Optional<String> shard, String text, Effect effect) {
             case MaintenanceRequest.AccessLostWrites access ->
                 new RequestSummary(
                         shardOf(RECORD_TIME.matcher(access.id()).replaceFirst(""), state),
-                        "to " + access.action().name().toLowerCase(Locale.ROOT) + " the lost writes " + access.id(),
+                        "to " + ApiJson.label(access.action()) + " the lost writes " + access.id(),
                         access.action() == LostWritesAction.READ ? Effect.NONE : Effect.ALWAYS);
             default -> throw new IllegalArgumentException("no caller sends " + request);
         };
+    }
+
+    /** Returns the only shard that an operation affects; empty if there are several, or none is known. */
+    private static String onlyShardOf(OperationRequest.Start start, ClusterState state) {
+        // The planner refuses to add a spare to a group that its agent does not name.
+        Set<String> shards = start.nodes().stream()
+                .map(node ->
+                        shardOf(node, state).orElse(start.kind() == OperationKind.ADD_REPLICA ? start.shard() : ""))
+                .collect(Collectors.toCollection(HashSet::new));
+        if (!start.shard().isEmpty()) {
+            shards.add(start.shard());
+        }
+        return shards.size() == 1 ? shards.iterator().next() : "";
     }
 
     private static RequestSummary ofShard(String shard, String text, boolean changesNothing) {

@@ -76,7 +76,15 @@ final class Responses {
         if (problem.status() == ProblemCode.INTERNAL_ERROR.httpStatus()) {
             LOG.error("{} {} failed", ctx.request().method(), ctx.request().path(), ctx.failure());
         }
-        problem(ctx, problem);
+        String words = problem.code().toLowerCase(Locale.ROOT);
+        ObjectNode json = ApiJson.object()
+                .put("type", "urn:slotkeeper:problem:" + words.replace('_', '-'))
+                .put("title", problem.code().charAt(0) + words.substring(1).replace('_', ' '))
+                .put("status", problem.status())
+                .put("detail", problem.getMessage())
+                .put("code", problem.code())
+                .put("instance", ctx.request().path());
+        send(ctx, problem.status(), PROBLEM, bytes(json));
     }
 
     private static ApiException problemOf(RoutingContext ctx) {
@@ -109,24 +117,5 @@ final class Responses {
                         ProblemCode.INTERNAL_ERROR,
                         "the coordinator failed to process the request; see its log for details");
         };
-    }
-
-    private static void problem(RoutingContext ctx, ApiException problem) {
-        ObjectNode json = ApiJson.object()
-                .put("type", "urn:slotkeeper:problem:" + words(problem.code(), '-'))
-                .put("title", title(problem.code()))
-                .put("status", problem.status())
-                .put("detail", problem.getMessage())
-                .put("code", problem.code())
-                .put("instance", ctx.request().path());
-        send(ctx, problem.status(), PROBLEM, bytes(json));
-    }
-
-    private static String title(String code) {
-        return code.charAt(0) + words(code, ' ').substring(1);
-    }
-
-    private static String words(String code, char separator) {
-        return code.toLowerCase(Locale.ROOT).replace('_', separator);
     }
 }

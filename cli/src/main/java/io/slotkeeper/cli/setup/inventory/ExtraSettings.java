@@ -39,9 +39,7 @@ final class ExtraSettings {
     }
 
     static Map<String, String> ofBackup(Field field) {
-        return field.isSet()
-                ? read(field, new DataBackupCommand(Map.of()), "--to=unused", RESERVED_IN_BACKUPS)
-                : Map.of();
+        return field.isSet() ? read(field, new DataBackupCommand(), "--to=unused", RESERVED_IN_BACKUPS) : Map.of();
     }
 
     private static Map<String, String> read(Field field, Object command, String requiredFlag, Pattern reserved) {

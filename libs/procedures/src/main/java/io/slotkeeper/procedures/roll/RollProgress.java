@@ -1,6 +1,7 @@
 package io.slotkeeper.procedures.roll;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.procedures.roll.RollSettings.Selection;
 import java.time.Instant;
@@ -139,22 +140,19 @@ final class RollProgress {
     }
 
     String toJson(Instant now) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("clusterId", clusterId);
-        json.put("savedAtMillis", now.toEpochMilli());
-        json.put("command", command);
-        json.put("shard", selection.shard());
-        json.put("zone", selection.zone());
-        json.put("perHost", selection.perHost());
-        json.put("finished", finished);
-        json.put("done", done);
-        json.put("runIds", runIds);
-        json.put("drains", drains);
-        json.put("commandRun", commandRun);
-        process.ifPresent(running -> {
-            json.put("pid", running.pid());
-            json.put("pidStartMillis", running.startMillis());
-        });
+        ObjectNode json = Json.object()
+                .put("clusterId", clusterId)
+                .put("savedAtMillis", now.toEpochMilli())
+                .put("command", command)
+                .put("shard", selection.shard())
+                .put("zone", selection.zone())
+                .put("perHost", selection.perHost())
+                .put("finished", finished)
+                .putPOJO("done", done)
+                .putPOJO("runIds", runIds)
+                .putPOJO("drains", drains)
+                .put("commandRun", commandRun);
+        process.ifPresent(running -> json.put("pid", running.pid()).put("pidStartMillis", running.startMillis()));
         return Json.write(json);
     }
 
@@ -169,10 +167,7 @@ final class RollProgress {
         progress.savedAt = Instant.ofEpochMilli(json.path("savedAtMillis").asLong());
         progress.finished = json.path("finished").asBoolean();
         json.path("done").forEach(id -> progress.done.add(id.asText()));
-        json.path("runIds")
-                .properties()
-                .forEach(entry ->
-                        progress.runIds.put(entry.getKey(), entry.getValue().asText()));
+        json.path("runIds").forEachEntry((id, runId) -> progress.runIds.put(id, runId.asText()));
         json.path("drains").forEach(id -> progress.drains.add(id.asText()));
         progress.commandRun = json.path("commandRun").asBoolean();
         if (json.has("pid")) {

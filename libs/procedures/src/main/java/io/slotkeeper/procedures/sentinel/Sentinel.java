@@ -12,16 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** A running Redis or Valkey Sentinel. Methods block, and throw {@link CommandFailure} if it refuses or is down. */
-final class Sentinel {
-    private final CommandEndpoint endpoint;
-
-    Sentinel(NodeAddress address, NodeAccess access) {
-        this.endpoint = new CommandEndpoint(address, access);
-    }
-
-    NodeAddress address() {
-        return endpoint.address();
-    }
+record Sentinel(NodeAddress address, NodeAccess access) {
 
     /** Returns the ID of the process, which reveals that two addresses lead to the same Sentinel. */
     String runId() {
@@ -112,7 +103,7 @@ final class Sentinel {
 
     private ServerReply ask(String... command) {
         try {
-            return endpoint.ask(command);
+            return new CommandEndpoint(address, access).ask(command);
         } catch (IOException e) {
             throw new UnreachableException(
                     this + " cannot be reached (" + CommandEndpoint.printable(e.toString()) + ").", e);
