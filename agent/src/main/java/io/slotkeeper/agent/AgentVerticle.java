@@ -93,7 +93,6 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         this.process = process;
         this.transport = transport;
         this.options = options;
-
         this.dismissed = dismissed;
         this.identity = identity(UUID.randomUUID().toString(), options.group().isPresent() ? 0 : guessedBusPort());
     }

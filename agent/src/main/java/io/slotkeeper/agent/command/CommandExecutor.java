@@ -96,7 +96,6 @@ public final class CommandExecutor {
      * the node is seen.
      */
     public void onStateRead() {
-
         NodeState state = node.state();
         if (state.process() == ProcessState.UP
                 && state.nodeState().isPresent()

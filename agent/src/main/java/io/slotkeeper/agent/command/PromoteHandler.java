@@ -1,11 +1,11 @@
 package io.slotkeeper.agent.command;
 
-import io.slotkeeper.agent.driver.PendingTakeovers;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.driver.ReplicationPoller;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.agent.CatchUp;
 import io.slotkeeper.core.agent.CommandChecks;
@@ -16,6 +16,7 @@ import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -33,9 +34,12 @@ final class PromoteHandler {
     private final Supplier<Promotion> promotion;
     private final ReplicationPoller poller;
     private final PromotionGuard promotionGuard;
-    private final PendingTakeovers takeovers = new PendingTakeovers();
 
     private final Vertx vertx;
+    private int unansweredTakeovers;
+
+    /** Whether a takeover may have promoted the node without the agent's view showing it yet. */
+    private boolean unverified;
 
     PromoteHandler(Vertx vertx, WatchedNode node, Supplier<Promotion> promotion, PromotionGuard promotionGuard) {
         this.vertx = vertx;
@@ -143,7 +147,7 @@ final class PromoteHandler {
             return Future.succeededFuture(Outcome.failed(obstacle.get()));
         }
         promotionGuard.onPromoting(command, validity.guard());
-        return promotion.get().execute(command, takeovers, () -> maySendAgain(command, validity));
+        return promotion.get().execute(command, this::track, () -> maySendAgain(command, validity));
     }
 
     private boolean maySendAgain(AgentCommand.Promote command, Validity validity) {
@@ -173,7 +177,7 @@ final class PromoteHandler {
         Promise<Outcome> outcome = Promise.promise();
         long timer = vertx.setTimer(REPORT_WAIT_MILLIS, blocked -> {
             // Without a view, the agent cannot rule out a takeover sent by an earlier agent process.
-            if (node.view().isPresent() && !takeovers.isAnyUnresolved()) {
+            if (node.view().isPresent() && !mayBePromoted()) {
                 outcome.tryComplete(OUTDATED);
             }
         });
@@ -186,12 +190,25 @@ final class PromoteHandler {
 
     private Outcome outcomeOfReport() {
         if (node.isViewFresh()) {
-            takeovers.onFreshView();
+            unverified = false;
             return Outcome.DONE_FRESH;
         }
-        return takeovers.isAnyUnresolved()
+        return mayBePromoted()
                 ? Outcome.unknown("the node is busy and may already have been promoted")
                         .markFresh()
                 : OUTDATED;
+    }
+
+    /** Tracks a takeover that was sent together with a probe. */
+    private Future<List<NodeReply>> track(Future<List<NodeReply>> takeover) {
+        unansweredTakeovers++;
+        return takeover.andThen(result -> {
+            unansweredTakeovers--;
+            unverified = result.failed() || !node.isViewFresh();
+        });
+    }
+
+    private boolean mayBePromoted() {
+        return unansweredTakeovers > 0 || unverified;
     }
 }

@@ -35,7 +35,6 @@ final class SettingsCommands {
 
     SettingsCommands(
             DriverSelector driver, Optional<Credentials> credentials, NodeGuard nodeGuard, BootGuardKeeper bootGuard) {
-
         this.driver = driver;
         this.node = driver.node();
         this.settings = node.settings();
@@ -54,7 +53,6 @@ final class SettingsCommands {
     }
 
     private Future<Outcome> applyWithLogin(AgentCommand.Configure command) {
-
         Optional<String> runId = node.view().map(ReportedNodeState::runId);
         Future<Map<String, String>> login = credentials
                 .map(agent -> ReplicationLogin.read(node.serving()).map(own -> own.completedWith(agent)))

@@ -85,7 +85,6 @@ final class KeyPump {
     KeyPump(NetSocket source, NetSocket target, CopyFlowControl flowControl, Listener listener) {
         this.source = source;
         this.target = target;
-
         this.listener = listener;
         this.flowControl = flowControl;
 

@@ -59,7 +59,6 @@ record TargetKeyLossCheck(Vertx vertx, Connection target, boolean cache, InfoRep
      *     in time. Fails if keys may have been lost
      */
     Future<Optional<ReplicationPosition>> verify(boolean mayEvict) {
-
         return TimeLimit.within(
                         vertx, mayEvict ? REQUIRED_TIMEOUT_MILLIS : OPTIONAL_TIMEOUT_MILLIS, read(target.resume()))
                 .compose(

@@ -19,7 +19,6 @@ import java.util.TreeMap;
  * @param runId the run ID of the process that replied
  */
 record DeclaredSnapshot(Map<String, String> values, Set<String> unreadable, String runId, boolean primary) {
-
     /** Returns the requests that read the snapshot. */
     static List<RedisRequest> queries(Declared wanted) {
         List<RedisRequest> queries = new ArrayList<>(List.of(RedisRequest.INFO_SERVER, RedisRequest.of("ACL", "LIST")));

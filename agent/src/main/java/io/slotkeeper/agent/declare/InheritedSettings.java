@@ -57,7 +57,6 @@ public final class InheritedSettings {
      */
     public InheritedSettings(
             Vertx vertx, NodeWatch node, Predicate<String> managed, BiConsumer<ShardSettings, String> listener) {
-
         this.node = node;
         this.memoryLimit = new MemoryLimit(vertx, node.process());
         this.managed = managed;

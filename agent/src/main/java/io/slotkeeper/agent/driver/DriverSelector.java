@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.driver;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.handler.CommandHandler;
+import io.slotkeeper.agent.driver.NodeDriver.CommandHandler;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;

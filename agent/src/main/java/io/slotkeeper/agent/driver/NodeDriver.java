@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.driver;
 
-import io.slotkeeper.agent.handler.CommandHandler;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -9,6 +10,7 @@ import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
@@ -79,4 +81,13 @@ public interface NodeDriver {
 
     /** Closes the driver's own connections. A later {@link #onState} may open them again. */
     default void stop() {}
+
+    /** Executes agent commands. Runs on the agent's event loop and never blocks it. Every command is idempotent. */
+    @FunctionalInterface
+    interface CommandHandler {
+        /**
+         * Executes the command. Fails with {@link io.slotkeeper.agent.node.NodeLostException} if the node does not reply.
+         */
+        Future<Outcome> handle(AgentCommand command, Validity validity);
+    }
 }

@@ -1,11 +1,14 @@
 package io.slotkeeper.agent.driver;
 
 import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The steps of a promotion that depend on the server's mode. The agent calls {@link #prepare}, waits until the node has
@@ -26,8 +29,9 @@ public interface Promotion {
      * Promotes the node and reads its state in the same round trip. That state decides the outcome, so the command is
      * idempotent. A replica whose full syncs are blocked gets {@link RedisRequest#MARK_AS_ELECTED} first.
      *
-     * @param takeovers must track every command that may promote the node
+     * @param tracker must wrap the replies to every command that may promote the node
      * @param stillAllowed must be checked before each further attempt
      */
-    Future<Outcome> execute(AgentCommand.Promote command, PendingTakeovers takeovers, BooleanSupplier stillAllowed);
+    Future<Outcome> execute(
+            AgentCommand.Promote command, UnaryOperator<Future<List<NodeReply>>> tracker, BooleanSupplier stillAllowed);
 }

@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 
 /** Polls {@code INFO replication}. The second poll follows immediately, and later polls about every millisecond. */
 public record ReplicationPoller(Vertx vertx, NodeCommands node) {
-
     /**
      * Polls at least once, until a reply matches or the timeout expires.
      *

@@ -9,7 +9,6 @@ import java.util.Optional;
 
 /** Lets a running command check whether it may still proceed. */
 public record Validity(CommandGuard checker, GuardedCommand command) {
-
     /**
      * Returns why the command must not take its decisive step now: a newer command has arrived, or the deadline has
      * passed. Empty if it may.

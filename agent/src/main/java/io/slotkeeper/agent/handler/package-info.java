@@ -1,2 +1,2 @@
-/** The types shared by all command handlers: the handler interface, the permit to proceed, and the outcome. */
+/** The types shared by all command handlers: the permit to proceed, the outcome, and retries. */
 package io.slotkeeper.agent.handler;

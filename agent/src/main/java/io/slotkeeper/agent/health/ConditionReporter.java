@@ -90,7 +90,6 @@ public final class ConditionReporter {
         this.node = driver.node();
         this.side = new SideConnection(vertx, options);
         this.admission = new AdmissionProbe(vertx, options);
-
         this.imports = new ImportProbe(node);
         this.credentials = options.credentials();
         this.boot = new BootGuardKeeper(vertx, node, side);
@@ -98,7 +97,6 @@ public final class ConditionReporter {
     }
 
     public Future<Void> stop() {
-
         admission.stop();
         return side.close();
     }

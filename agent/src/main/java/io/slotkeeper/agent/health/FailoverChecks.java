@@ -62,7 +62,6 @@ public final class FailoverChecks {
     public FailoverChecks(AgentOptions options, NodeWatch node, Supplier<Optional<String>> hookFailure) {
         this.options = options;
         this.node = node;
-
         this.hookFailure = hookFailure;
     }
 

@@ -76,7 +76,6 @@ public final class LoadReporter {
      * @param listener receives the stats of {@link NodeLoad}
      */
     public LoadReporter(NodeWatch node, NodeCommands connection, Consumer<Map<String, Long>> listener) {
-
         this.node = node;
         this.connection = connection;
         this.listener = listener;

@@ -71,7 +71,6 @@ public final class ReplicationHistoryWatch {
      */
     public ReplicationHistoryWatch(
             Vertx vertx, AgentOptions options, NodeWatch watched, Consumer<DataReport> listener) {
-
         this.files = new FileWatch(watched);
         this.agent = options.name();
         this.node = new SideConnection(vertx, options);

@@ -59,7 +59,6 @@ final class MigrateCommand {
      * the operator has to intervene.
      */
     String describeError(NodeReply reply) {
-
         String error = reply.error();
         String targetLabel = "target " + target.host() + ":" + target.port();
         if (error.contains("OOM ")) {

@@ -160,7 +160,6 @@ public final class MoveKeysHandler {
         }
 
         KeyMover(SlotCommand.MoveKeys command, Validity validity, List<SlotKeyCount> slots) {
-
             this.migrateCommand = new MigrateCommand(command.target(), options.credentials());
             this.command = command;
             this.validity = validity;

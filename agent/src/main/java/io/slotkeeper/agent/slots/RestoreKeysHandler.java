@@ -91,7 +91,6 @@ public final class RestoreKeysHandler {
         private Connection toOwner;
 
         KeyRestore(SlotCommand.RestoreKeys command) {
-
             this.slots = command.slots();
             this.owner = command.owner();
             this.migrate = new MigrateCommand(owner, options.credentials());

@@ -1,5 +1,5 @@
 /**
- * Handlers for the commands that change slot ownership and move or delete the keys of slots. The copy phase of a slot
+ * Handlers for the commands that set the states of slots, and measure, move or delete the keys of slots. The copy phase of a slot
  * migration is in the package {@code copy}.
  */
 package io.slotkeeper.agent.slots;

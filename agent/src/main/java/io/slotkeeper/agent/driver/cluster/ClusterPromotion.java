@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.copy.SlotRequests;
-import io.slotkeeper.agent.driver.PendingTakeovers;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Retry;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Sends {@code CLUSTER FAILOVER TAKEOVER} and the probe that verifies it as one pipeline, so that a promotion takes one
@@ -87,12 +87,13 @@ record ClusterPromotion(Vertx vertx, WatchedNode node, Runnable shortenRejoinDel
 
     @Override
     public Future<Outcome> execute(
-            AgentCommand.Promote command, PendingTakeovers takeovers, BooleanSupplier stillAllowed) {
+            AgentCommand.Promote command,
+            UnaryOperator<Future<List<NodeReply>>> tracker,
+            BooleanSupplier stillAllowed) {
         Optional<Takeover> slots = takeover(command);
         Optional<NodeId> before = node.view().flatMap(ReportedNodeState::primary);
         boolean unannounced = !slotsOf(slots, Takeover::slotsToAdd).isEmpty();
-        return takeovers
-                .track(send(command, slots, stillAllowed), node)
+        return tracker.apply(send(command, slots, stillAllowed))
                 .compose(replies -> unannounced
                         ? node.run(meetRequests()).map(meetReplies -> replies)
                         : Future.succeededFuture(replies))

@@ -57,7 +57,6 @@ final class CopySlotsHandler {
         this.node = node;
         this.watch = watch;
         this.pause = cutovers.pause();
-
         this.finished = finished;
         this.cutovers = cutovers;
     }

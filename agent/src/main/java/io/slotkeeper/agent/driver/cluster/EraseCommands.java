@@ -20,7 +20,6 @@ import java.util.function.Supplier;
 
 /** Executes the commands that delete a node's data: a false primary yields, and a removed node retires. */
 record EraseCommands(NodeWatch node, NodeCommands unfenced) {
-
     /**
      * Removes the slots and keys of a node that wrongly considers itself a primary. The slots are removed first: a node
      * without slots accepts no writes, so no key can arrive after the flush.

@@ -1,8 +1,8 @@
 package io.slotkeeper.agent.driver.standalone;
 
+import io.slotkeeper.agent.driver.OrdinaryClients;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.OrdinaryClients;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.vertx.core.Future;

@@ -2,11 +2,11 @@ package io.slotkeeper.agent.driver.standalone;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.NodeDriver.CommandHandler;
 import io.slotkeeper.agent.driver.PeerConnections;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.driver.ShardAddresses;
 import io.slotkeeper.agent.driver.WritePause;
-import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;

@@ -1,9 +1,9 @@
 package io.slotkeeper.agent.driver.standalone;
 
-import io.slotkeeper.agent.driver.PendingTakeovers;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.agent.CommandChecks;
@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Sends {@code REPLICAOF NO ONE} and the probe that verifies it as one pipeline.
@@ -34,7 +35,9 @@ record StandalonePromotion(WatchedNode node, Supplier<InfoReply> replication) im
 
     @Override
     public Future<Outcome> execute(
-            AgentCommand.Promote command, PendingTakeovers takeovers, BooleanSupplier stillAllowed) {
+            AgentCommand.Promote command,
+            UnaryOperator<Future<List<NodeReply>>> tracker,
+            BooleanSupplier stillAllowed) {
         // A restarted server stays parked until its data is verified.
         if (node.freshView().filter(state -> state.role() == NodeRole.PRIMARY).isPresent()) {
             return node.refresh().map(read -> verify("").markFresh());
@@ -42,8 +45,7 @@ record StandalonePromotion(WatchedNode node, Supplier<InfoReply> replication) im
         boolean marks = node.is(nodeState -> nodeState.role() == NodeRole.REPLICA && nodeState.fullSyncBlocked());
         List<RedisRequest> requests =
                 marks ? List.of(RedisRequest.MARK_AS_ELECTED, STOP_REPLICATING) : List.of(STOP_REPLICATING);
-        return takeovers
-                .track(node.runAndRefresh(requests), node)
+        return tracker.apply(node.runAndRefresh(requests))
                 .map(replies -> verify(replies.getLast().error()).markFresh());
     }
 

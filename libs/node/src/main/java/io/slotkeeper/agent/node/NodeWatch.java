@@ -102,7 +102,6 @@ public final class NodeWatch implements ReconnectingConnection.Listener, Watched
         this.tracker = new ProcessTracker(
                 new Host(), timing.heartbeat().toNanos(), timing.hangAfter().toNanos(), System.nanoTime());
         this.vertx = vertx;
-
         this.mode = mode;
 
         this.syncGuard = new SyncGuardKeeper(this, options.redis(), mode, listener);

@@ -1,9 +1,18 @@
-package io.slotkeeper.agent.node;
+package io.slotkeeper.agent.driver;
 
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.RedisRequest;
+import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Closes a node's ordinary client connections. The connections that work on a replica stay open: replication,
@@ -13,6 +22,8 @@ public final class OrdinaryClients {
     private static final RedisRequest LIST_CLIENTS = RedisRequest.of("CLIENT", "LIST", "TYPE", "normal");
     /** The server scans all its clients for each {@code CLIENT KILL}, so a longer pipeline would delay heartbeats. */
     private static final int BATCH_SIZE = 100;
+
+    private static final Logger LOG = LoggerFactory.getLogger(OrdinaryClients.class);
 
     /**
      * The result of closing the connections.
@@ -67,5 +78,42 @@ public final class OrdinaryClients {
 
     private static Future<Result> refused(String error) {
         return Future.succeededFuture(new Result(false, error));
+    }
+
+    /** Closes the ordinary client connections of a former primary. */
+    public static Future<Outcome> disconnectIfDemoted(WatchedNode node) {
+        return node.refresh()
+                .compose(read -> closeWhile(node, () -> isDemoted(node)))
+                .compose(result -> closeSubscribers(node).map(result))
+                .map(OrdinaryClients::outcome);
+    }
+
+    /**
+     * A standalone primary closes its subscribers when it is demoted, but a quick one is back before the successor is
+     * published. A refusal is not reported here, because the ordinary clients have met the same one.
+     */
+    private static Future<Void> closeSubscribers(WatchedNode node) {
+        return isDemoted(node) && node.is(ReportedNodeState::isStandalone)
+                ? node.run(RedisRequest.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"))
+                        .mapEmpty()
+                : Future.succeededFuture();
+    }
+
+    /** A standalone primary always reports all slots, so for it the fence shows that it does not serve. */
+    private static boolean isDemoted(WatchedNode node) {
+        return node.is(nodeState -> nodeState.role() == NodeRole.REPLICA
+                || nodeState.slots().isEmpty()
+                || (nodeState.isStandalone() && nodeState.fenced()));
+    }
+
+    /** Gives up after a refusal, because the server would refuse a retry too. */
+    private static Outcome outcome(Result result) {
+        if (!result.refusal().isEmpty()) {
+            LOG.warn(
+                    "Cannot disconnect the clients of this former primary, so Sentinel clients may keep getting errors."
+                            + " Allow the agent's user to run CLIENT LIST and CLIENT KILL. The server replied: {}",
+                    result.refusal());
+        }
+        return result.interrupted() ? Outcome.failed("the node may be serving as a primary") : Outcome.DONE;
     }
 }
