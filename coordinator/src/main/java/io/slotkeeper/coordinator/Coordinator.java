@@ -14,7 +14,6 @@ import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.coordinator.api.ApiServices;
 import io.slotkeeper.coordinator.api.EventBusApi;
 import io.slotkeeper.coordinator.api.HttpApi;
-import io.slotkeeper.coordinator.api.HttpApiOptions;
 import io.slotkeeper.coordinator.api.TcpBridge;
 import io.slotkeeper.coordinator.api.WaitingApi;
 import io.slotkeeper.coordinator.consensus.Admission;
@@ -253,7 +252,9 @@ public final class Coordinator {
                                 control.members(),
                                 sites,
                                 options.clusterName()),
-                        new HttpApiOptions(options.host(), options.httpPort(), HTTP_EVENT_LOOPS)))
+                        options.host(),
+                        options.httpPort(),
+                        HTTP_EVENT_LOOPS))
                 .compose(api -> {
                     http = api;
                     stops.push(api::close);

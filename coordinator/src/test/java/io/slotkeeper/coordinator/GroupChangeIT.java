@@ -115,7 +115,7 @@ class GroupChangeIT {
                 DrillPermission.NONE,
                 AccessOptions.OPEN,
                 Optional.empty(),
-                TopologyOptions.OFF,
+                TopologyOptions.forPort(0),
                 NotifyOptions.NONE,
                 ControlOptions.of(new ClusterSettings(1, 0)).withWarmUpRounds(3),
                 Optional.empty()));

@@ -10,28 +10,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Turns the CycloneDX plugin's SBOM, which describes Maven's dependencies, into one that describes a package. */
 final class Sbom {
     private static final String REF = "bom-ref";
 
-    private final ArrayNode components;
-    private final ArrayNode dependencies;
-
-    private Sbom(ObjectNode bom) {
-        this.components = bom.withArrayProperty("components");
-        this.dependencies = bom.withArrayProperty("dependencies");
-    }
+    private Sbom() {}
 
     /** Returns the SBOM with only the shipped libraries, and with the libraries that are shaded into them. */
     static String describe(String mavenBom, List<Library> shipped) throws IOException {
         ObjectNode bom = (ObjectNode) new ObjectMapper().readTree(mavenBom);
-        new Sbom(bom).adaptTo(shipped);
-        return bom.toPrettyString() + "\n";
-    }
-
-    private void adaptTo(List<Library> shipped) throws IOException {
+        ArrayNode components = bom.withArrayProperty("components");
+        ArrayNode dependencies = bom.withArrayProperty("dependencies");
         Map<String, Library> byName = new HashMap<>();
         shipped.forEach(library -> byName.put(library.group() + ":" + library.artifact(), library));
         Set<String> absent = new HashSet<>();
@@ -48,14 +38,21 @@ final class Sbom {
                 ((ObjectNode) component).put("modified", true).remove("hashes");
             }
             for (String coordinates : library.shaded()) {
-                addShaded(coordinates, ref, library.file());
+                addShaded(components, dependencies, coordinates, ref, library.file());
             }
         }
-        remove(absent::contains);
+        components.removeIf(component -> absent.contains(component.path(REF).asText()));
+        dependencies.removeIf(
+                dependency -> absent.contains(dependency.path("ref").asText()));
+        for (JsonNode dependency : dependencies) {
+            dependency.withArrayProperty("dependsOn").removeIf(ref -> absent.contains(ref.asText()));
+        }
+        return bom.toPrettyString() + "\n";
     }
 
     /** Adds a top-level component, so that scanners need not support nested ones. */
-    private void addShaded(String coordinates, String parentRef, String jar) {
+    private static void addShaded(
+            ArrayNode components, ArrayNode dependencies, String coordinates, String parentRef, String jar) {
         String[] parts = coordinates.split(":", -1);
         String purl = "pkg:maven/" + parts[0] + "/" + parts[1] + "@" + parts[2] + "?type=jar";
         String ref = jar + "!" + purl;
@@ -75,14 +72,6 @@ final class Sbom {
             if (dependency.path("ref").asText().equals(parentRef)) {
                 dependency.withArrayProperty("dependsOn").add(ref);
             }
-        }
-    }
-
-    private void remove(Predicate<String> isAbsent) {
-        components.removeIf(component -> isAbsent.test(component.path(REF).asText()));
-        dependencies.removeIf(dependency -> isAbsent.test(dependency.path("ref").asText()));
-        for (JsonNode dependency : dependencies) {
-            dependency.withArrayProperty("dependsOn").removeIf(ref -> isAbsent.test(ref.asText()));
         }
     }
 }

@@ -279,7 +279,7 @@ public final class RunAgentCommand extends ServerCommand {
     AgentOptions options(MembershipOptions process, BusOptions member) {
         RedisAccess access = login.access();
         Optional<RedisTls> nodeTls = tls.tls();
-        AccessOptions metricsAccess = ApiAccessOptions.checked(apiTokensFile, apiCertFile, apiKeyFile, false);
+        AccessOptions metricsAccess = apiAccess(apiTokensFile, apiCertFile, apiKeyFile, false);
         RedisAddress node = RedisAddress.parse(redis);
         requireDistinctPorts(member, node);
         process.requireCertificates(

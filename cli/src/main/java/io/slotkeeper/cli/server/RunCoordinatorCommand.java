@@ -326,8 +326,24 @@ public final class RunCoordinatorCommand extends ServerCommand {
     @Mixin
     FailoverFlags failover;
 
-    @Mixin
-    ApiAccessOptions api;
+    @Option(
+            names = "--api-tokens-file",
+            paramLabel = "FILE",
+            description = "File with `admin TOKEN` and `read TOKEN` lines for REST, the stream and the bridge."
+                    + " Required on an address other than loopback, and with certificates.")
+    Path apiTokensFile;
+
+    @Option(
+            names = "--api-cert-file",
+            paramLabel = "FILE",
+            description = "Certificate (PEM) that makes REST, the stream and the bridge require TLS.")
+    Path apiCertFile;
+
+    @Option(
+            names = "--api-key-file",
+            paramLabel = "FILE",
+            description = "Unencrypted private key (PEM) for --api-cert-file.")
+    Path apiKeyFile;
 
     @Mixin
     TopologyPortOptions topology;
@@ -382,11 +398,11 @@ public final class RunCoordinatorCommand extends ServerCommand {
         if (certificates.isEmpty()) {
             missing.add("certificates");
         }
-        if (api.apiTokensFile == null) {
+        if (apiTokensFile == null) {
             missing.add("tokens");
         }
-        AccessOptions access = ApiAccessOptions.checked(
-                api.apiTokensFile, api.apiCertFile, api.apiKeyFile, membership.mayBeOpen() && !missing.isEmpty());
+        AccessOptions access =
+                apiAccess(apiTokensFile, apiCertFile, apiKeyFile, membership.mayBeOpen() && !missing.isEmpty());
         TopologyOptions topologyPort = topology.options(access);
         requireDistinctPorts(group.get(id), topologyPort, certificates.isEmpty());
         // Agents with a Redis password need certificates, so certificates mean that there may be a password.
@@ -432,19 +448,19 @@ public final class RunCoordinatorCommand extends ServerCommand {
                 uncleanRecovery,
                 backupMaxAge.toMillis(),
                 new DisposableData(Set.copyOf(allowDataLoss)));
-        return (shards == null ? sized.withAnyMode() : sized)
-                .withFailover(sized.failover()
+        return new ControlOptions(
+                sized.desiredSize(),
+                shards != null && sized.clusterExpected(),
+                sized.detection(),
+                sized.failover()
                         .withMinIntervalMillis(failoverMinInterval.toMillis())
-                        .withPromotePartitioned(promotePartitioned))
-                .withAdopt(adopt)
-                .withPolicies(policies)
-                .withLeaseMillis(lease.toMillis())
-                .withMigration(new MigrationOptions(
-                        batchSlots,
-                        MigrationOptions.DEFAULTS.batchesPerPair(),
-                        sourcesPerTarget,
-                        sources,
-                        blockMillis));
+                        .withPromotePartitioned(promotePartitioned),
+                lease.toMillis(),
+                policies,
+                adopt,
+                sized.warmUpRounds(),
+                new MigrationOptions(
+                        batchSlots, sized.migration().batchesPerPair(), sourcesPerTarget, sources, blockMillis));
     }
 
     private void requireDistinctPorts(String raftAddress, TopologyOptions topologyPort, boolean hasEventBus) {

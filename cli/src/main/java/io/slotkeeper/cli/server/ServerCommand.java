@@ -1,6 +1,9 @@
 package io.slotkeeper.cli.server;
 
+import io.slotkeeper.bus.access.AccessOptions;
+import io.slotkeeper.bus.access.AccessTokens;
 import io.slotkeeper.cli.command.StandardOptions;
+import io.slotkeeper.cli.config.FlagFiles;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.RunningServer;
 import io.slotkeeper.cli.process.StartingServer;
@@ -8,6 +11,7 @@ import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.StopSignal;
 import io.slotkeeper.commandline.Terminal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -120,5 +124,15 @@ abstract class ServerCommand implements Callable<Integer> {
 
     ParameterException usageError(String text) {
         return new ParameterException(spec.commandLine(), text);
+    }
+
+    /** Validates the given files before anything starts, and returns the access settings. Each file may be null. */
+    static AccessOptions apiAccess(Path tokens, Path certificate, Path key, boolean insecure) {
+        FlagFiles.check("--api-tokens-file", tokens, AccessTokens::read);
+        return new AccessOptions(
+                Optional.ofNullable(tokens),
+                FlagFiles.identity("--api-cert-file", certificate, "--api-key-file", key),
+                Optional.empty(),
+                insecure);
     }
 }

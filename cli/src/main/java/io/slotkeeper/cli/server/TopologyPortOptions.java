@@ -68,14 +68,10 @@ final class TopologyPortOptions {
                 .filter(text -> !text.equals(NO_PASSWORDS))
                 .map(Path::of);
         FlagFiles.check("--topology-passwords", passwords.orElse(null), AccessPasswords::read);
-        return TopologyOptions.forPort(topologyPort)
-                .withOutsidePort(topologyOutsidePort)
-                .withAccess(
-                        new AccessOptions(
-                                topologyPasswords == null ? api.tokens() : Optional.empty(),
-                                identity,
-                                passwords,
-                                false),
-                        topologyPlaintext);
+        AccessOptions access = new AccessOptions(
+                topologyPasswords == null ? api.tokens() : Optional.empty(), identity, passwords, false);
+        TopologyOptions open = TopologyOptions.forPort(topologyPort);
+        return new TopologyOptions(
+                open.port(), topologyOutsidePort, open.optional(), access, topologyPlaintext, Optional.empty());
     }
 }

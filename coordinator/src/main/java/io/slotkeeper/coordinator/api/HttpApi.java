@@ -28,15 +28,17 @@ public final class HttpApi {
     /**
      * Starts listening.
      *
+     * @param port 0 selects any free port
+     * @param eventLoops the number of event loops that share the connections
      * @return a future that fails with an {@link IOException} if the port cannot be bound; the message names the port
      *     and the remedy
      */
-    public static Future<HttpApi> start(Vertx vertx, ApiServices services, HttpApiOptions options) {
-        AtomicInteger port = new AtomicInteger();
-        var deployment = new DeploymentOptions().setInstances(options.eventLoops());
-        return vertx.deployVerticle(() -> new HttpServerVerticle(services, options, port::set), deployment)
-                .map(id -> new HttpApi(vertx, id, port.get()))
-                .recover(e -> cannotListen(options.host(), options.port(), "--http-port", e));
+    public static Future<HttpApi> start(Vertx vertx, ApiServices services, String host, int port, int eventLoops) {
+        AtomicInteger bound = new AtomicInteger();
+        var deployment = new DeploymentOptions().setInstances(eventLoops);
+        return vertx.deployVerticle(() -> new HttpServerVerticle(services, host, port, bound::set), deployment)
+                .map(id -> new HttpApi(vertx, id, bound.get()))
+                .recover(e -> cannotListen(host, port, "--http-port", e));
     }
 
     static <T> Future<T> cannotListen(String host, int port, String flag, Throwable cause) {
@@ -76,14 +78,16 @@ public final class HttpApi {
         private static final int GRACE_SECONDS = 3;
 
         private final ApiServices services;
-        private final HttpApiOptions options;
+        private final String host;
+        private final int port;
         private final IntConsumer listening;
         private HttpServer server;
         private SubscriberGroup group;
 
-        HttpServerVerticle(ApiServices services, HttpApiOptions options, IntConsumer listening) {
+        HttpServerVerticle(ApiServices services, String host, int port, IntConsumer listening) {
             this.services = services;
-            this.options = options;
+            this.host = host;
+            this.port = port;
             this.listening = listening;
         }
 
@@ -92,7 +96,7 @@ public final class HttpApi {
             group = services.publisher().openGroup(context);
             server = vertx.createHttpServer(serverOptions());
             return server.requestHandler(
-                            HttpRoutes.router(vertx, services, options.host(), HttpRoutes.endpoints(services, group)))
+                            HttpRoutes.router(vertx, services, host, HttpRoutes.endpoints(services, group)))
                     .listen(address())
                     .onSuccess(s -> listening.accept(s.actualPort()))
                     .onFailure(e -> services.publisher().closeGroup(group));
@@ -100,9 +104,7 @@ public final class HttpApi {
 
         /** With port 0, each instance of this verticle would get its own. */
         private SocketAddress address() {
-            return options.port() == 0
-                    ? SocketAddress.sharedRandomPort(1, options.host())
-                    : SocketAddress.inetSocketAddress(options.port(), options.host());
+            return port == 0 ? SocketAddress.sharedRandomPort(1, host) : SocketAddress.inetSocketAddress(port, host);
         }
 
         private HttpServerOptions serverOptions() {

@@ -26,17 +26,9 @@ public record TopologyOptions(
     /** The default port of Redis Sentinel. */
     private static final int DEFAULT_PORT = 26_379;
 
-    /** Options that disable the topology port. */
-    public static final TopologyOptions OFF = new TopologyOptions(0, 0, true, AccessOptions.OPEN);
-
     public TopologyOptions {
         Objects.requireNonNull(access);
         Objects.requireNonNull(apiAccess);
-    }
-
-    /** Creates the options of a read-only port. */
-    public TopologyOptions(int port, int outsidePort, boolean optional, AccessOptions access) {
-        this(port, outsidePort, optional, access, false, Optional.empty());
     }
 
     /**
@@ -45,22 +37,13 @@ public record TopologyOptions(
      * @param port the configured port, or null to use the default port if it is free
      */
     public static TopologyOptions forPort(Integer port) {
-        return new TopologyOptions(port == null ? DEFAULT_PORT : port, 0, port == null, AccessOptions.OPEN);
+        return new TopologyOptions(
+                port == null ? DEFAULT_PORT : port, 0, port == null, AccessOptions.OPEN, false, Optional.empty());
     }
 
     /** Returns a copy with a different port. */
     public TopologyOptions withPort(int other) {
         return new TopologyOptions(other, outsidePort, optional, access, plaintext, apiAccess);
-    }
-
-    /** Returns a copy with a different port for outside clients; 0 disables that port. */
-    public TopologyOptions withOutsidePort(int other) {
-        return new TopologyOptions(port, other, optional, access, plaintext, apiAccess);
-    }
-
-    /** Returns a copy with different access settings. */
-    public TopologyOptions withAccess(AccessOptions other, boolean onlyOutsideEncrypted) {
-        return new TopologyOptions(port, outsidePort, optional, other, onlyOutsideEncrypted, apiAccess);
     }
 
     AccessOptions accessOf(boolean outside) {

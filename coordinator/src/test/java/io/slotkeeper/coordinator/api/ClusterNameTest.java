@@ -27,7 +27,7 @@ class ClusterNameTest {
                     Optional.of("eu-1"));
             // Servers of one Vert.x instance share their ephemeral port.
             RunningApi.await(api.http.close());
-            HttpApi named = RunningApi.await(HttpApi.start(api.vertx, services, new HttpApiOptions("127.0.0.1", 0, 1)));
+            HttpApi named = RunningApi.await(HttpApi.start(api.vertx, services, "127.0.0.1", 0, 1));
             URI status = URI.create("http://127.0.0.1:" + named.port() + "/v1/status");
 
             assertThat(api.send(HttpRequest.newBuilder(status)).body()).contains("\"clusterName\":\"eu-1\"");

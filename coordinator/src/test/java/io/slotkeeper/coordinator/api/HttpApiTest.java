@@ -321,7 +321,9 @@ class HttpApiTest {
                                 api.memberStates,
                                 new SingleSite(),
                                 Optional.empty()),
-                        new HttpApiOptions("127.0.0.1", taken, 1))))
+                        "127.0.0.1",
+                        taken,
+                        1)))
                 .cause()
                 .cause()
                 .isInstanceOf(IOException.class)

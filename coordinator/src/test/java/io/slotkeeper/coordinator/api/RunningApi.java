@@ -62,7 +62,9 @@ public final class RunningApi implements AutoCloseable {
                         memberStates,
                         new SingleSite(),
                         Optional.empty()),
-                new HttpApiOptions("127.0.0.1", 0, 3)));
+                "127.0.0.1",
+                0,
+                3));
     }
 
     /** Starts the API for a formed cluster of three shards, at map version 4. */

@@ -48,6 +48,10 @@ class TopologyPortTest {
         api.close();
     }
 
+    private TopologyOptions options(int outside, AccessOptions access) {
+        return new TopologyOptions(port, outside, false, access, false, Optional.empty());
+    }
+
     private boolean start(TopologyOptions options) {
         var sources = new TopologyPort.Sources(api.operations, api.publisher, new NoPeers(), "127.0.0.1");
         return RunningApi.await(TopologyPort.start(api.vertx, "127.0.0.1", options, sources))
@@ -181,7 +185,7 @@ class TopologyPortTest {
     @Test
     void externalClientsHaveTheirOwnPort() throws IOException {
         int outsidePort = FreePorts.reserve();
-        start(TopologyOptions.forPort(port).withOutsidePort(outsidePort));
+        start(options(outsidePort, AccessOptions.OPEN));
         api.operations.apply(new ExternalAddressChanged("a1", Optional.of(new Address("redis.example", 31_000)), 1));
         Socket inside = connect();
         send(inside, "GET bar|");
@@ -199,8 +203,7 @@ class TopologyPortTest {
         Files.writeString(secrets.resolve("password"), "\uFEFFnew é \r\n");
         Files.writeString(secrets.resolve("also-accepted"), "old");
         Files.writeString(secrets.resolve(".hidden"), "hidden");
-        start(TopologyOptions.forPort(port)
-                .withAccess(new AccessOptions(Optional.empty(), Optional.empty(), Optional.of(secrets), false), false));
+        start(options(0, new AccessOptions(Optional.empty(), Optional.empty(), Optional.of(secrets), false)));
         Socket socket = connect();
         send(socket, "CLUSTER SLOTS|AUTH hidden|AUTH old|PING|*3|$4|AUTH|$3|app|$6|new Ã©|");
         assertThat(readUntil(socket, "+PONG|+OK|"))
@@ -211,8 +214,7 @@ class TopologyPortTest {
     @Test
     void acceptsAnApiTokenIfNoPasswordsAreConfigured() throws IOException {
         Path tokens = Files.writeString(dir.resolve("tokens"), "read 0123456789abcdef0123\n");
-        start(TopologyOptions.forPort(port)
-                .withAccess(new AccessOptions(Optional.of(tokens), Optional.empty()), false));
+        start(options(0, new AccessOptions(Optional.of(tokens), Optional.empty())));
         Socket socket = connect();
         send(socket, "PING|AUTH 0123456789abcdef0123|PING|");
         assertThat(readUntil(socket, "+PONG|")).isEqualTo("-NOAUTH Authentication required.|+OK|+PONG|");
@@ -222,8 +224,7 @@ class TopologyPortTest {
     void aFailoverNeedsAnAdminTokenIfTheApiHasTokens() throws IOException {
         Path tokens = Files.writeString(dir.resolve("tokens"), "read read-456789abcdef\nadmin admin-56789abcdef\n");
         Path passwords = Files.writeString(dir.resolve("passwords"), "secret");
-        start(TopologyOptions.forPort(port)
-                .withAccess(new AccessOptions(Optional.empty(), Optional.empty(), Optional.of(passwords), false), false)
+        start(options(0, new AccessOptions(Optional.empty(), Optional.empty(), Optional.of(passwords), false))
                 .withApiAccess(new AccessOptions(Optional.of(tokens), Optional.empty())));
         Socket socket = connect();
 
@@ -239,7 +240,7 @@ class TopologyPortTest {
     @Test
     void withoutTokensOnlyTheInsidePortAllowsAFailover() throws IOException {
         int outsidePort = FreePorts.reserve();
-        start(TopologyOptions.forPort(port).withOutsidePort(outsidePort).withApiAccess(AccessOptions.OPEN));
+        start(options(outsidePort, AccessOptions.OPEN).withApiAccess(AccessOptions.OPEN));
         Socket outside = connect(outsidePort);
         send(outside, "SENTINEL FAILOVER s1|");
         assertThat(readUntil(outside, "|")).startsWith("-NOPERM ");
@@ -273,12 +274,13 @@ class TopologyPortTest {
     @Test
     void aPortInUseIsAnErrorOnlyIfItWasConfiguredExplicitly() throws IOException {
         try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(start(new TopologyOptions(taken.getLocalPort(), 0, true, AccessOptions.OPEN)))
+            assertThat(start(new TopologyOptions(
+                            taken.getLocalPort(), 0, true, AccessOptions.OPEN, false, Optional.empty())))
                     .isFalse();
             assertThatThrownBy(() -> start(TopologyOptions.forPort(port)))
                     .rootCause()
                     .hasMessageContaining("in use");
         }
-        assertThat(start(TopologyOptions.OFF)).isFalse();
+        assertThat(start(TopologyOptions.forPort(0))).isFalse();
     }
 }

@@ -120,7 +120,7 @@ class MembershipIT {
                 DrillPermission.NONE,
                 AccessOptions.OPEN,
                 Optional.empty(),
-                TopologyOptions.OFF,
+                TopologyOptions.forPort(0),
                 NotifyOptions.NONE,
                 new ControlOptions(
                         defaults.desiredSize(),

@@ -73,11 +73,17 @@ final class ReadyCluster {
         this.setup = setup;
         this.groups = groups;
         this.random = random;
-        ControlOptions options = ControlOptions.of(new ClusterSettings(setup.shards(), setup.replicas()))
-                .withWarmUpRounds(WARM_UP_ROUNDS)
-                .withMigration(concurrentMigrations())
-                .withPolicies(Policies.DEFAULTS.with(setup.strict() ? WriteSafety.STRICT : WriteSafety.LEASE))
-                .withFailover(FailoverSettings.defaults().withPromotePartitioned(setup.promotePartitioned()));
+        ControlOptions sized = ControlOptions.of(new ClusterSettings(setup.shards(), setup.replicas()));
+        ControlOptions options = new ControlOptions(
+                sized.desiredSize(),
+                sized.clusterExpected(),
+                sized.detection(),
+                FailoverSettings.defaults().withPromotePartitioned(setup.promotePartitioned()),
+                sized.leaseMillis(),
+                Policies.DEFAULTS.with(setup.strict() ? WriteSafety.STRICT : WriteSafety.LEASE),
+                false,
+                WARM_UP_ROUNDS,
+                concurrentMigrations());
         cluster = FakeCluster.withRaft(change.apply(options), setup.coordinators(), random, flaws, traced);
         cluster.redis().reportPersistence(setup.saves() ? Persistence.RDB : Persistence.NONE);
     }

@@ -130,8 +130,17 @@ public final class StagedCluster extends FakeCluster implements ExternalChanges 
      *     nodes
      */
     public static StagedCluster unmanaged(int shards, int replicas, boolean adopt) {
-        StagedCluster cluster = unformed(
-                ControlOptions.of(new ClusterSettings(shards, replicas)).withAdopt(adopt));
+        ControlOptions sized = ControlOptions.of(new ClusterSettings(shards, replicas));
+        StagedCluster cluster = unformed(new ControlOptions(
+                sized.desiredSize(),
+                sized.clusterExpected(),
+                sized.detection(),
+                sized.failover(),
+                sized.leaseMillis(),
+                sized.policies(),
+                adopt,
+                sized.warmUpRounds(),
+                sized.migration()));
         List<FakeNode> nodes = List.copyOf(cluster.redis().nodes());
         for (int i = 0; i < nodes.size(); i++) {
             FakeNode node = nodes.get(i);

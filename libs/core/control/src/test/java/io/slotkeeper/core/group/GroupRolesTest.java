@@ -41,7 +41,16 @@ class GroupRolesTest {
 
     @Test
     void serversWithoutAGroupNameFormMymasterUnlessShardsWereRequested() {
-        FakeGroups anyMode = new FakeGroups(ControlOptions::withAnyMode);
+        FakeGroups anyMode = new FakeGroups(given -> new ControlOptions(
+                given.desiredSize(),
+                false,
+                given.detection(),
+                given.failover(),
+                given.leaseMillis(),
+                given.policies(),
+                false,
+                given.warmUpRounds(),
+                given.migration()));
         anyMode.start("a1", "");
         anyMode.start("a2", "");
         anyMode.settle();

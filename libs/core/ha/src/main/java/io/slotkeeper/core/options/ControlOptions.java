@@ -63,12 +63,6 @@ public record ControlOptions(
         return LeaseTiming.defaults().atLeast(leaseMillis);
     }
 
-    /** Returns a copy that lets the servers' mode decide between a cluster and a group. */
-    public ControlOptions withAnyMode() {
-        return new ControlOptions(
-                desiredSize, false, detection, failover, leaseMillis, policies, adopt, warmUpRounds, migration);
-    }
-
     /** Returns a copy with other failover settings. */
     public ControlOptions withFailover(FailoverSettings other) {
         return new ControlOptions(
@@ -87,29 +81,9 @@ public record ControlOptions(
                 desiredSize, clusterExpected, detection, failover, leaseMillis, other, adopt, warmUpRounds, migration);
     }
 
-    /** Returns a copy that either waits to adopt a running cluster, or forms a new one. */
-    public ControlOptions withAdopt(boolean enabled) {
-        return new ControlOptions(
-                desiredSize,
-                clusterExpected,
-                detection,
-                failover,
-                leaseMillis,
-                policies,
-                enabled,
-                warmUpRounds,
-                migration);
-    }
-
     /** Returns a copy with another number of JIT warm-up rounds. */
     public ControlOptions withWarmUpRounds(int rounds) {
         return new ControlOptions(
                 desiredSize, clusterExpected, detection, failover, leaseMillis, policies, adopt, rounds, migration);
-    }
-
-    /** Returns a copy with other limits for slot migrations. */
-    public ControlOptions withMigration(MigrationOptions other) {
-        return new ControlOptions(
-                desiredSize, clusterExpected, detection, failover, leaseMillis, policies, adopt, warmUpRounds, other);
     }
 }
