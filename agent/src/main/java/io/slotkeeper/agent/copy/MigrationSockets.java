@@ -15,6 +15,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -94,6 +95,31 @@ public final class MigrationSockets {
                     .compose(replies -> replies.stream().anyMatch(NodeReply::isBusy)
                             ? Future.failedFuture(BUSY)
                             : Future.succeededFuture(replies.subList(0, requests.size())));
+        }
+
+        /**
+         * Executes a queued transaction of commands with one-line replies, as the connection's last use, and returns its first error. The
+         * replies are not parsed, because there may be a thousand of them while writes are paused.
+         */
+        Future<Optional<String>> executeUnparsed(int queued) {
+            Promise<Optional<String>> answered = Promise.promise();
+            StringBuilder replies = new StringBuilder("\n");
+            int[] missingLines = {queued + 1};
+            socket.closeHandler(end -> answered.tryFail(CLOSED)).handler(chunk -> {
+                String text = chunk.toString(StandardCharsets.ISO_8859_1);
+                replies.append(text);
+                for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', end + 1)) {
+                    missingLines[0]--;
+                }
+                if (missingLines[0] <= 0) {
+                    int error = replies.indexOf("\n-");
+                    answered.tryComplete(
+                            error < 0
+                                    ? Optional.empty()
+                                    : replies.substring(error + 2).lines().findFirst());
+                }
+            });
+            return Pipeline.write(socket, new RespWriter().command("EXEC")).compose(sent -> answered.future());
         }
 
         /** Hands the socket over to a caller that streams its data. No reply may be pending. */

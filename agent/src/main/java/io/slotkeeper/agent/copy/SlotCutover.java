@@ -64,6 +64,8 @@ public final class SlotCutover {
     private Connection source;
     private Connection target;
     private boolean learnsByGossip;
+    /** The number of commands in the source's transaction, including {@code MULTI}. */
+    private int queuedAtSource;
 
     /**
      * @param owner the target, which becomes the new owner
@@ -117,7 +119,7 @@ public final class SlotCutover {
 
     /** Fails unless both connections are still open. */
     public Future<SlotCutover> checkConnections() {
-        return closeOnFailure(Future.all(runOnSource(List.of(RedisRequest.PING)), identifyTarget()));
+        return closeOnFailure(Future.all(queueAtSource(List.of(RedisRequest.PING)), identifyTarget()));
     }
 
     /**
@@ -170,12 +172,15 @@ public final class SlotCutover {
     private Future<Void> prepareSource() {
         List<RedisRequest> transaction = new ArrayList<>(List.of(RedisRequest.MULTI, withSlots("DELSLOTS")));
         slots.stream().forEach(slot -> transaction.add(SlotRequests.setOwner(slot, owner.id())));
-        return runOnSource(transaction);
+        return queueAtSource(transaction);
     }
 
     /** Executes the source's queued transaction, so that the source redirects clients to the target. */
     public Future<Void> reassignOnSource() {
-        return runOnSource(List.of(RedisRequest.EXEC));
+        return TimeLimit.within(vertx, REPLY_TIMEOUT_MILLIS, source.executeUnparsed(queuedAtSource - 1))
+                .compose(error -> error.isPresent()
+                        ? Future.failedFuture(refusal("the source", error.get()))
+                        : Future.succeededFuture());
     }
 
     /**
@@ -214,7 +219,8 @@ public final class SlotCutover {
         return SlotRequests.withSlots(subcommand, slots.stream());
     }
 
-    private Future<Void> runOnSource(List<RedisRequest> requests) {
+    private Future<Void> queueAtSource(List<RedisRequest> requests) {
+        queuedAtSource += requests.size();
         return send(source, requests)
                 .compose(replies -> requireAccepted("the source", replies))
                 .mapEmpty();
@@ -229,6 +235,10 @@ public final class SlotCutover {
     }
 
     private static Future<List<NodeReply>> requireAccepted(String nodeLabel, List<NodeReply> replies) {
-        return NodeReply.requireAccepted(replies, error -> nodeLabel + " refused the cutover: " + error);
+        return NodeReply.requireAccepted(replies, error -> refusal(nodeLabel, error));
+    }
+
+    private static String refusal(String nodeLabel, String error) {
+        return nodeLabel + " refused the cutover: " + error;
     }
 }
