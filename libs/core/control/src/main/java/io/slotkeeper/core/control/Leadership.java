@@ -13,6 +13,7 @@ import io.slotkeeper.core.failover.SentinelClients;
 import io.slotkeeper.core.failover.WriteFailureSwitchover;
 import io.slotkeeper.core.group.Groups;
 import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.lease.StrictWrites;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.loop.Responder;
 import io.slotkeeper.core.maintenance.Drains;
@@ -49,6 +50,10 @@ import io.slotkeeper.core.repair.Reconciler;
 import io.slotkeeper.core.repair.RepairDispatcher;
 import io.slotkeeper.core.repair.SlotRepairs;
 import io.slotkeeper.core.repair.SupersededSite;
+import io.slotkeeper.core.replication.DataBoundsKeeper;
+import io.slotkeeper.core.replication.DataSets;
+import io.slotkeeper.core.replication.InSyncSets;
+import io.slotkeeper.core.replication.Standbys;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.ManagementRequest;
@@ -74,7 +79,10 @@ final class Leadership {
     private final DownNodes downNodes;
     private final SentinelClients sentinelClients;
     private final Leases leases;
-    private final ReplicaDuties replicaDuties;
+    private final InSyncSets inSyncSets;
+    private final StrictWrites strictWrites;
+    private final DataBoundsKeeper dataBounds;
+    private final Standbys standbys;
     private final Failback failback;
     private final WriteFailureSwitchover writeFailures;
     private final Promotions promotions;
@@ -119,7 +127,10 @@ final class Leadership {
         sentinelClients = new SentinelClients(context);
         promotions = new Promotions(context, leases);
         failovers = new Failovers(context, promotions, leases);
-        replicaDuties = new ReplicaDuties(context);
+        inSyncSets = new InSyncSets(context);
+        strictWrites = new StrictWrites(context);
+        dataBounds = new DataBoundsKeeper(context);
+        standbys = new Standbys(context);
         failback = new Failback(context, promotions);
         writeFailures = new WriteFailureSwitchover(context, promotions);
         RepairDispatcher dispatcher = new RepairDispatcher(context);
@@ -133,12 +144,10 @@ final class Leadership {
         spares = new SparePolicyRunner(context);
         pauses = new Pauses(context);
         drains = new Drains(context);
-
         declarations = new Declarations(context);
         successors = new SuccessorSettings(context);
         adoption = new Adoption(context, declarations);
         groups = new Groups(context, declarations);
-
         progressTracker = new OperationProgressTracker(context, Optional.of(migrations.migrator()));
         clusterWarnings = new ClusterWarnings(context);
         overviews = new OverviewBuilder(context, pauses, progressTracker, clusterWarnings);
@@ -289,7 +298,7 @@ final class Leadership {
         supersededSite.reconcile(shard);
         promotions.reconcile(shard);
         failovers.reconcile(shard);
-        replicaDuties.reconcile(shard);
+        reconcileReplication(shard);
         leases.reconcile(shard);
         if (context.isManaging(shard)) {
             failback.reconcile(shard);
@@ -303,6 +312,17 @@ final class Leadership {
         formation.reconcile(shard);
     }
 
+    /** Commits the identity of a shard's data, and which replicas its writes and its failovers rely on. */
+    private void reconcileReplication(Shard shard) {
+        inSyncSets.reconcile(shard);
+        if (context.isManaging(shard)) {
+            new DataSets(context).reconcile(shard);
+            dataBounds.reconcile(shard);
+            strictWrites.reconcile(shard);
+            standbys.reconcile(shard);
+        }
+    }
+
     /**
      * Passes an applied record to all components.
      *
@@ -310,7 +330,7 @@ final class Leadership {
      */
     void onApplied(SlotMapRecord record, ApplyOutcome outcome, ClusterState before) {
         idleDetector.onApplied(record, outcome);
-        replicaDuties.onApplied(record);
+        inSyncSets.onApplied(record);
         promotions.onApplied(record, outcome);
         failovers.onApplied(record, before);
         lostWrites.onApplied(record, before);
@@ -362,9 +382,8 @@ final class Leadership {
             case MaintenanceRequest maintenance ->
                 new MaintenanceRequests(context, promotions, lostShards, responder).onRequest(maintenance);
             case DrillRequest drill -> drills.onRequest(responder, drill);
-            case ManagementRequest management
-            when groups.handles(management) -> groups.onRequest(responder, management);
-            case ManagementRequest management -> adoption.onRequest(responder, management);
+            case ManagementRequest change when groups.handles(change) -> groups.onRequest(responder, change);
+            case ManagementRequest change -> adoption.onRequest(responder, change);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.slotkeeper.core.operation;
 
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.slot.SlotSet;
@@ -53,12 +52,7 @@ public record MoveJournal(List<SlotMove> pending, List<SlotBatch> batches, int n
      */
     public boolean isUpToDate(SlotMap map) {
         return pending.stream()
-                .allMatch(move -> map.shard(move.to())
-                                .filter(to -> to.state() != ShardState.LOST)
-                                .isPresent()
-                        && map.shard(move.from())
-                                .filter(from -> from.slots().containsAll(move.slots()))
-                                .isPresent());
+                .allMatch(move -> MovePlans.stillPossible(map, move).equals(move.slots()));
     }
 
     /** Returns whether no batch is open and no slot is pending. */

@@ -69,16 +69,22 @@ public final class MovePlans {
     private static OperationPlan stillPossible(SlotMap map, OperationPlan plan) {
         List<SlotMove> remaining = new ArrayList<>();
         for (SlotMove move : plan.moves()) {
-            SlotSet owned = map.shard(move.from()).map(Shard::slots).orElse(SlotSet.empty());
-            SlotSet slots = move.slots().intersect(owned);
-            boolean targetAvailable = map.shard(move.to())
-                    .filter(to -> to.state() != ShardState.LOST)
-                    .isPresent();
-            if (!slots.isEmpty() && targetAvailable) {
+            SlotSet slots = stillPossible(map, move);
+            if (!slots.isEmpty()) {
                 remaining.add(new SlotMove(slots, move.from(), move.to()));
             }
         }
         return new OperationPlan(plan.kind(), plan.shard(), plan.text(), remaining);
+    }
+
+    /** Returns the slots that the source still owns; none if the target is gone or lost. */
+    static SlotSet stillPossible(SlotMap map, SlotMove move) {
+        boolean targetAvailable =
+                map.shard(move.to()).filter(to -> to.state() != ShardState.LOST).isPresent();
+        return map.shard(move.from())
+                .filter(_ -> targetAvailable)
+                .map(from -> from.slots().intersect(move.slots()))
+                .orElse(SlotSet.empty());
     }
 
     private static String slots(MovePlan plan) {

@@ -86,31 +86,22 @@ public record FailureReport(List<Loss> losses) {
      */
     public static FailureReport of(SlotMap map, Set<NodeId> inSync, Set<NodeId> standbys) {
         List<Loss> losses = new ArrayList<>();
-        losses.addAll(losses(map, inSync, standbys, Domain.ZONE, Node::zone));
-        losses.addAll(losses(map, inSync, standbys, Domain.HOST, Node::host));
+        for (Domain domain : Domain.values()) {
+            Function<Node, String> domainOf = domain == Domain.ZONE ? Node::zone : Node::host;
+            SortedSet<String> names = map.shards().stream()
+                    .flatMap(Shard::nodes)
+                    .map(domainOf)
+                    .filter(name -> !name.isEmpty())
+                    .collect(Collectors.toCollection(TreeSet::new));
+            for (String name : names) {
+                Predicate<Node> lost = node -> domainOf.apply(node).equals(name);
+                List<Impact> impacts = map.shards().stream()
+                        .map(shard -> impact(map, shard, inSync, standbys, lost))
+                        .toList();
+                losses.add(new Loss(domain, name, impacts));
+            }
+        }
         return new FailureReport(losses);
-    }
-
-    private static List<Loss> losses(
-            SlotMap map, Set<NodeId> inSync, Set<NodeId> standbys, Domain domain, Function<Node, String> domainOf) {
-        SortedSet<String> names = map.shards().stream()
-                .flatMap(Shard::nodes)
-                .map(domainOf)
-                .filter(name -> !name.isEmpty())
-                .collect(Collectors.toCollection(TreeSet::new));
-        return names.stream()
-                .map(name -> new Loss(
-                        domain,
-                        name,
-                        map.shards().stream()
-                                .map(shard -> impact(
-                                        map,
-                                        shard,
-                                        inSync,
-                                        standbys,
-                                        node -> domainOf.apply(node).equals(name)))
-                                .toList()))
-                .toList();
     }
 
     private static Impact impact(

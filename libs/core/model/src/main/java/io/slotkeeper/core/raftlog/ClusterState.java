@@ -462,4 +462,72 @@ public record ClusterState(
                 .withMaintenance(maintenance.withoutShard(shard))
                 .withUnclaimedSlots(shard, SlotSet.empty());
     }
+
+    /** A mutable copy of a {@link ClusterState}, from which {@link ClusterState#edit} builds the next state. */
+    static final class StateDraft {
+        String clusterId;
+        Optional<ClusterSettings> settings;
+        SlotMap map;
+        SortedMap<NodeId, Node> nodes;
+        SortedMap<String, Election> elections;
+        SortedMap<String, Long> electedEpochs;
+        List<HistoryEntry> history;
+        long nextSequence;
+        int featureLevel;
+        SortedMap<String, DataSet> dataSets;
+        ReplicaRoles replicaRoles;
+        WriteRules writeRules;
+        SortedSet<NodeId> sentinelTargets;
+        Membership membership;
+        Operations operations;
+        SortedMap<String, SlotSet> unclaimedSlots;
+        ManagementState management;
+        Declared declared;
+        Maintenance maintenance;
+
+        StateDraft(ClusterState state) {
+            clusterId = state.clusterId();
+            settings = state.settings();
+            map = state.map();
+            nodes = state.nodes();
+            elections = state.elections();
+            electedEpochs = state.electedEpochs();
+            history = state.history();
+            nextSequence = state.nextSequence();
+            featureLevel = state.featureLevel();
+            dataSets = state.dataSets();
+            replicaRoles = state.replicaRoles();
+            writeRules = state.writeRules();
+            sentinelTargets = state.sentinelTargets();
+            membership = state.membership();
+            operations = state.operations();
+            unclaimedSlots = state.unclaimedSlots();
+            management = state.management();
+            declared = state.declared();
+            maintenance = state.maintenance();
+        }
+
+        ClusterState build() {
+            return new ClusterState(
+                    clusterId,
+                    settings,
+                    map,
+                    nodes,
+                    elections,
+                    electedEpochs,
+                    history,
+                    nextSequence,
+                    featureLevel,
+                    dataSets,
+                    replicaRoles,
+                    writeRules,
+                    sentinelTargets,
+                    membership,
+                    operations,
+                    unclaimedSlots,
+                    management,
+                    declared,
+                    maintenance);
+        }
+    }
 }

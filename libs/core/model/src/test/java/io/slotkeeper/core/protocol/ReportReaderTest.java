@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.fixture.Variations;
+import io.slotkeeper.core.protocol.HeartbeatReader.ReportReader;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;

@@ -39,8 +39,8 @@ final class ManualMigrations {
      * slots in the IMPORTING or MIGRATING state, and the owner had not changed.
      */
     static boolean areRuledOut(MigrationPort port, SlotMove move) {
-        Node source = primary(port, move.from());
-        Node target = primary(port, move.to());
+        Node source = port.shard(move.from()).primary();
+        Node target = port.shard(move.to()).primary();
         // This coordinator has no heartbeat from a source that died while the coordinator was down.
         boolean ownerUnchanged = port.ownedSlots(source).isEmpty()
                 ? port.servesAsPrimary(target) && !port.ownedSlots(target).intersects(move.slots())
@@ -58,17 +58,13 @@ final class ManualMigrations {
      * target's.
      */
     static boolean wouldBeVisible(MigrationPort port, SlotMove move) {
-        Node source = primary(port, move.from());
-        return port.servesAsPrimary(primary(port, move.to())) || port.isUp(source) || port.isDown(source);
-    }
-
-    private static Node primary(MigrationPort port, String shard) {
-        return port.shard(shard).primary();
+        Node source = port.shard(move.from()).primary();
+        return port.servesAsPrimary(port.shard(move.to()).primary()) || port.isUp(source) || port.isDown(source);
     }
 
     private static SlotSet migratingSlots(MigrationPort port, SlotMove move, Predicate<String> isPeerShard) {
         SlotMap map = port.state().map();
-        return OpenSlotGroup.all(port.openSlots(primary(port, move.from())).stream()
+        return OpenSlotGroup.all(port.openSlots(port.shard(move.from()).primary()).stream()
                         .filter(group -> group.direction() == OpenSlotGroup.Direction.MIGRATING)
                         .filter(group -> map.shardOf(group.peer())
                                 .filter(shard -> isPeerShard.test(shard.id()))
