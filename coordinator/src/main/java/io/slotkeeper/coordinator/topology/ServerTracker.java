@@ -14,9 +14,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
-/** Derives from the agents' reports which version the servers run, and which servers of groups are fit for reads. Not thread-safe. */
+/** Derives from the agents' reports which version the servers run, which are down, and which servers of groups are fit for reads. Not thread-safe. */
 final class ServerTracker {
 
     /** A version that every client supports. */
@@ -24,11 +26,31 @@ final class ServerTracker {
     /** Every promotion breaks the replication links briefly. Clients should keep their replicas meanwhile. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /**
+     * How long an agent must be silent before its replica counts as down. The agent of a lost host stays silent, but a
+     * restarted agent is silent only briefly.
+     */
+    private static final long SILENT_MILLIS = 3000;
+
     private Map<NodeId, Server> servers = Map.of();
     private final Map<NodeId, InSync> lastInSync = new HashMap<>();
 
     /** The latest moment at which a process was known to have its group's current data. */
     private record InSync(String runId, long nanos) {}
+
+    /** Returns the nodes that count as down. A primary is down only if its agent reports that, because it may still serve while its agent is silent. */
+    static Set<NodeId> downNodes(List<NodeStatus> nodes) {
+        return nodes.stream()
+                .filter(status -> status.process() == ProcessState.GONE
+                        || (isAgentSilent(status) && !status.role().equals("primary")))
+                .flatMap(status -> status.node().stream())
+                .map(Node::id)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static boolean isAgentSilent(NodeStatus status) {
+        return !status.agentAlive() && status.reportAgeMillis() > SILENT_MILLIS;
+    }
 
     /** Returns the oldest server version among the nodes, or the default if none has reported one. */
     static String oldestVersion(List<NodeStatus> nodes) {

@@ -89,7 +89,14 @@ final class TopologyVerticle extends VerticleBase implements SessionBackend {
     private NetServer server;
     private SlotMap map = SlotMap.empty();
     private String serverVersion = ServerTracker.DEFAULT_VERSION;
+    private Set<NodeId> reportedDown = Set.of();
     private GroupHealth groups = GroupHealth.NONE;
+
+    /**
+     * Whether the slot map has ever listed a node as down. Until then, the agents' reports are used for a cluster. Unlike the map, they also
+     * change while there is no leader.
+     */
+    private boolean mapListsDownNodes;
 
     /** The view that subscribers have received the events for. */
     private TopologyView announced;
@@ -180,7 +187,14 @@ final class TopologyVerticle extends VerticleBase implements SessionBackend {
     private TopologyView topologyView(Address here, boolean encrypted) {
         List<Address> others = peerAddresses.map(PeerAddresses::addresses).orElse(List.of());
         return new TopologyView(
-                map, serverVersion, here, others, outside, encrypted, map.isStandalone() ? groups : GroupHealth.NONE);
+                map,
+                mapListsDownNodes || map.isStandalone() ? map.downNodes() : reportedDown,
+                serverVersion,
+                here,
+                others,
+                outside,
+                encrypted,
+                map.isStandalone() ? groups : GroupHealth.NONE);
     }
 
     // --- what sessions need --------------------------------------------------------------------------------------
@@ -276,6 +290,7 @@ final class TopologyVerticle extends VerticleBase implements SessionBackend {
                         sources.operations().voterCount(),
                         sources.publisher().hasLeaderContact());
                 serverVersion = ServerTracker.oldestVersion(overview.nodes());
+                reportedDown = ServerTracker.downNodes(overview.nodes());
                 changed(map);
             });
         }
@@ -296,6 +311,7 @@ final class TopologyVerticle extends VerticleBase implements SessionBackend {
     private void changed(SlotMap nextMap) {
         TopologyView before = announced;
         map = nextMap;
+        mapListsDownNodes |= !map.downNodes().isEmpty();
         announced = topologyView(address, false);
         List<TopologyConnection> subscribers = clients.subscribers();
         if (!subscribers.isEmpty()) {

@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.topology.emulation;
 
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
@@ -10,11 +11,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The cluster topology as presented to one client.
  *
  * @param map the slot map
+ * @param down the nodes that are known to be down
  * @param serverVersion the oldest server version among the nodes, for example {@code 7.0.15}
  * @param localAddress the address at which the client has connected to this coordinator
  * @param otherCoordinators the topology addresses of the other coordinators, sorted by coordinator ID
@@ -24,7 +27,7 @@ import java.util.Optional;
  */
 public record TopologyView(
         SlotMap map,
-
+        Set<NodeId> down,
         String serverVersion,
         Address localAddress,
         List<Address> otherCoordinators,
@@ -35,6 +38,7 @@ public record TopologyView(
         Objects.requireNonNull(map);
         Objects.requireNonNull(serverVersion);
         Objects.requireNonNull(localAddress);
+        down = Set.copyOf(down);
         otherCoordinators = List.copyOf(otherCoordinators);
     }
 
@@ -65,7 +69,7 @@ public record TopologyView(
     }
 
     boolean isDown(Node node) {
-        return map.downNodes().contains(node.id());
+        return down.contains(node.id());
     }
 
     boolean isPrimaryDown(Shard shard) {

@@ -33,7 +33,8 @@ final class Clusters {
     static TopologyView of(List<Shard> shards, Integer... down) {
         Set<NodeId> downIds = Arrays.stream(down).map(Samples::id).collect(Collectors.toSet());
         return new TopologyView(
-                SlotMap.of(7, shards, List.of()).withDownNodes(downIds),
+                SlotMap.of(7, shards, List.of()),
+                downIds,
                 "7.0.15",
                 SELF,
                 List.of(new Address("10.0.1.2", 26379)),
