@@ -25,11 +25,9 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the components of an agent process in a real two-member Hazelcast cluster. */
-@Tag("quick")
 class AgentNodeIT {
     @Test
     void joinsSendsHeartbeatsExecutesACommandAndLeaves() {

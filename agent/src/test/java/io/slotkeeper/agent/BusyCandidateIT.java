@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests the promotion of a replica that is not reading its replication stream, as during a slow command or a fork. Node
  * 1 is the replica of node 0.
  */
-@Tag("quick")
 class BusyCandidateIT {
     /**
      * Enough writes for the server to need several reads. More might not fit into the replica's socket buffer, and the

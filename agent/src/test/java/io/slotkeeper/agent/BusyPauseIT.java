@@ -16,14 +16,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.util.SafeEncoder;
 
 /** Tests a primary that a slow read keeps busy while its writes are paused. */
-@Tag("quick")
 class BusyPauseIT {
     private static final RedisBinary BINARY = RedisBinary.find();
 

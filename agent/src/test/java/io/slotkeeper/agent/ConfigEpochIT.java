@@ -21,12 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests two claims to the same slots on real Redis processes, where the newer claim has not been gossiped yet. */
-@Tag("quick")
 class ConfigEpochIT {
     static Stream<RedisBinary> binaries() {
         return AgentIT.binaries();

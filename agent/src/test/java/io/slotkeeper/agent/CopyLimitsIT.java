@@ -21,13 +21,11 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests slot copies between servers that are short of memory or too busy. */
-@Tag("quick")
 class CopyLimitsIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-299");
     private static final CopyCommands COPY = CopyCommands.of(SLOTS);

@@ -25,13 +25,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the agent commands that copy, cut over and purge slots, while clients read and write those slots. */
-@Tag("quick")
 class CopySlotsIT {
     static final String FUNCTION =
             "#!lua name=answers\nredis.register_function('answer', function(keys, args) return 42 end)";

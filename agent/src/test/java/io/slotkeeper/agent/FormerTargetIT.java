@@ -14,14 +14,12 @@ import io.slotkeeper.testkit.RedisProbe;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests what keeps a former Valkey primary from claiming slots. Node 1 owns slot 8 and imports slot 7, with one key in
  * each. Node 3 is its replica.
  */
-@Tag("quick")
 class FormerTargetIT {
     private static final SlotSet OWN = SlotSet.parse("8");
 

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests commands during a long script, which can end between two steps of a command. The earlier BUSY replies must not
  * be mistaken for "no keys", "no difference" or "not a primary".
  */
-@Tag("quick")
 class LongScriptIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-109");
 

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests crashes and hangs after which a server's visible state is misleading. */
-@Tag("quick")
 class MisleadingServerIT {
     static Stream<RedisBinary> binaries() {
         return Stream.of(RedisBinary.find(), RedisBinary.embedded());

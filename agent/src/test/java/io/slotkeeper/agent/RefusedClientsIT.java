@@ -8,11 +8,9 @@ import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests states in which the server responds to its agent, but refuses or blocks ordinary clients. */
-@Tag("quick")
 class RefusedClientsIT {
     private final RedisBinary binary = RedisBinary.find();
 

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests behaviour that depends on a replica's REPLCONF ACK when the replica's own timer is late. Node 1 is the replica
  * of node 0.
  */
-@Tag("quick")
 class ReplicaAcksIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

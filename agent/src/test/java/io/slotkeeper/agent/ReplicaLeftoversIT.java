@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests leftover keys on the source's replica. A source that learns of a new slot owner by gossip deletes its keys, but
  * before Redis 7.2 its replica keeps them.
  */
-@Tag("quick")
 class ReplicaLeftoversIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-102");
     private static final String KEPT_KEY = "{" + HashTags.forSlot(103) + "}";

@@ -24,7 +24,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the replication history in a real server's data identifies the data's age, whichever file the server
  * loads. Also tests the conditions that keep a replica from receiving newer data.
  */
-@Tag("quick")
 class ReplicationHistoryIT {
     private static final RedisBinary BINARY = RedisBinary.find();
 

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests restoring keys after a cutover. The new owner may have lost keys, and the former owner's leftover keys replace
  * them.
  */
-@Tag("quick")
 class RestoreKeysIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-139");
     private static final List<String> SCATTERED = IntStream.range(0, 30_000)

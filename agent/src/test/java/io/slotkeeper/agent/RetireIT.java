@@ -14,13 +14,11 @@ import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
 import java.util.Optional;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests nodes that leave their cluster. */
-@Tag("quick")
 class RetireIT {
     @ParameterizedTest(name = "AOF: {0}")
     @ValueSource(booleans = {true, false})

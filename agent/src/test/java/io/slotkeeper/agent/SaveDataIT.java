@@ -11,13 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a node's data is on its disk when a save is reported as complete. */
-@Tag("quick")
 class SaveDataIT {
     private static final SlotCommand.SaveData SAVE = new SlotCommand.SaveData(1, 0);
 

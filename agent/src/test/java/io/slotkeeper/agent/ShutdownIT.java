@@ -23,11 +23,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a server that saves its RDB before it exits. */
-@Tag("quick")
 class ShutdownIT {
     private static final int KEYS = 100;
     private static final Duration SOON = Duration.ofSeconds(30);

@@ -15,11 +15,9 @@ import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the agent sends CLUSTER SETSLOT for many slots to Valkey over several connections. */
-@Tag("quick")
 class SlotLanesIT {
     private static final SlotSet SLOTS = SlotSet.parse("100-499");
 

@@ -25,12 +25,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests agents whose nodes accept only TLS connections. */
-@Tag("quick")
 class TlsNodesIT {
     @TempDir
     static Path directory;

@@ -26,13 +26,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests how an agent reports and clears open slots and disconnected peers on real Redis processes. */
-@Tag("quick")
 class TopologyAnomaliesIT {
     private static final int SLOT = KeySlot.of("foo");
     private static final int PURGES = 10;

@@ -24,7 +24,6 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests the takeover of Valkey 9, which deletes the keys of slots that the node attributes to another shard, and then
  * counts as a write. Node 3 is the replica of node 1.
  */
-@Tag("quick")
 class ValkeyTakeoverIT {
     private static final String SLOT = "7";
     private static final String KEY = "{" + HashTags.forSlot(7) + "}";
