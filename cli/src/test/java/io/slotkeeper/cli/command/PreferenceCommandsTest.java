@@ -81,7 +81,7 @@ class PreferenceCommandsTest {
         String coordinator =
                 "coordinator --data-dir unused --write-safety confirmed --preferred-zone b --failback-after 1m";
         assertThat(CommandRun.of(coordinator.split(" ", -1)).err())
-                .contains("writeSafety=CONFIRMED", "zone=b", "failbackAfter=PT1M");
+                .contains("writeSafety=CONFIRMED", "preferredZone=b", "failbackAfterMillis=60000");
         assertThat(CommandRun.of("agent", "--name", "a1", "--priority", "0").err())
                 .contains("priority=OptionalInt[0]");
     }
