@@ -2,12 +2,14 @@ package io.slotkeeper.client;
 
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.codec.SavedText;
+import io.slotkeeper.net.PemCertificates;
 import io.slotkeeper.net.UnderscoreTrust;
 import io.slotkeeper.net.UrlAuthority;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -147,7 +149,11 @@ public final class Coordinators {
      * @throws IOException if the file cannot be read or contains no certificate
      */
     public Coordinators withAuthorities(Path pem) throws IOException {
-        return withTrust(PemAuthorities.read(pem, addresses));
+        try {
+            return withTrust(UnderscoreTrust.context(PemCertificates.trust(PemCertificates.read(pem)), addresses));
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     /**

@@ -56,36 +56,6 @@ public record Shard(
         inSync = Set.copyOf(inSync);
     }
 
-    /** Creates a shard that does not protect confirmed writes. */
-    public Shard(
-            String id,
-            long epoch,
-            SlotSet slots,
-            String state,
-            Optional<Node> primary,
-            List<Node> replicas,
-            Set<String> downNodes,
-            String mode) {
-        this(id, epoch, slots, state, primary, replicas, downNodes, mode, OptionalInt.empty(), Set.of());
-    }
-
-    /** Creates a shard of a cluster. */
-    public Shard(
-            String id,
-            long epoch,
-            SlotSet slots,
-            String state,
-            Optional<Node> primary,
-            List<Node> replicas,
-            Set<String> downNodes) {
-        this(id, epoch, slots, state, primary, replicas, downNodes, CLUSTER);
-    }
-
-    /** Creates a shard in which no node is down. */
-    public Shard(String id, long epoch, SlotSet slots, String state, Optional<Node> primary, List<Node> replicas) {
-        this(id, epoch, slots, state, primary, replicas, Set.of());
-    }
-
     /**
      * Returns whether the coordinators have found a node of this shard to be down, hung or unreachable. The mark follows a
      * failover by some 100 ms. A primary that is down is still the only node that can serve the shard's slots.
