@@ -1,6 +1,9 @@
 package io.slotkeeper.core;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaModifier.SYNCHRONIZED;
 import static com.tngtech.archunit.core.domain.JavaModifier.VOLATILE;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -17,9 +20,13 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.slotkeeper.core.failover.Promotions;
+import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.PermittedCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.repair.LostShards;
 import io.slotkeeper.core.safety.Facts;
 import java.net.URI;
 import java.time.Instant;
@@ -174,6 +181,48 @@ class ArchitectureTest {
     @Test
     void packagesOfCoreFormNoCycle() {
         NO_CYCLES.check(CORE);
+    }
+
+    @Test
+    void whatOnlyJudgesTheClusterCannotActOnIt() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "..core.observation",
+                        "..core.detect",
+                        "..core.diagnosis",
+                        "..core.candidate",
+                        "..core.driver..",
+                        "..core.overview")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(LoopContext.class)
+                .check(CORE);
+    }
+
+    @Test
+    void otherModulesUseOnlyTheEntryPointsOfFailoverAndRepair() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "..core.membership",
+                        "..core.reshard",
+                        "..core.migrate",
+                        "..core.adopt",
+                        "..core.group",
+                        "..core.declare",
+                        "..core.maintenance",
+                        "..core.drill")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(
+                                "..core.failover",
+                                "..core.lease",
+                                "..core.repair",
+                                "..core.replication",
+                                "..core.driver..",
+                                "..core.agent")
+                        .and(not(belongToAnyOf(Promotions.class, Leases.class, LostShards.class))))
+                .check(CORE);
     }
 
     @Test

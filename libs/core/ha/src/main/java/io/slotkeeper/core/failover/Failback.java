@@ -5,10 +5,10 @@ import io.slotkeeper.core.candidate.PrimaryPreference;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.diagnosis.VersionSkew;
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.NodeRole;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,14 +24,14 @@ public final class Failback {
     /** A replica that lags by more would need a long write pause to catch up. */
     private static final long MAX_LAG_BYTES = 16 << 20;
 
-    private final LoopContext context;
+    private final ClusterModel context;
     private final Promotions promotions;
     private final Map<String, QuietPeriod> periods = new HashMap<>();
     private boolean switching;
 
     private record QuietPeriod(long epoch, List<String> runIds, long sinceNanos) {}
 
-    public Failback(LoopContext context, Promotions promotions) {
+    public Failback(ClusterModel context, Promotions promotions) {
         this.context = context;
         this.promotions = promotions;
     }

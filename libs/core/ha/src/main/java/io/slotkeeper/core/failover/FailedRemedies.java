@@ -1,9 +1,9 @@
 package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.candidate.SkipReason;
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.raftlog.HistoryEntry;
 import io.slotkeeper.core.raftlog.RecordType;
 import java.util.HashMap;
@@ -20,12 +20,12 @@ final class FailedRemedies {
     static final long RELAPSE_MILLIS = 60_000;
     static final long HOLD_MILLIS = 300_000;
 
-    private final LoopContext context;
+    private final ClusterModel context;
     private final Map<String, Attempt> byShard = new HashMap<>();
 
     private record Attempt(NodeId replaced, long nanos) {}
 
-    FailedRemedies(LoopContext context) {
+    FailedRemedies(ClusterModel context) {
         this.context = context;
     }
 

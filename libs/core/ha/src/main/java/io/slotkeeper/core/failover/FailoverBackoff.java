@@ -1,7 +1,7 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.ElectionAborted;
 import io.slotkeeper.core.raftlog.PrimaryActivated;
@@ -23,12 +23,12 @@ final class FailoverBackoff {
     private static final int MAX_DOUBLINGS = 8;
     private static final long RESET_AFTER_MILLIS = 2 * MAX_DELAY_MILLIS;
 
-    private final LoopContext context;
+    private final ClusterModel context;
     private final Map<String, Failures> byShard = new HashMap<>();
 
     private record Failures(int count, long lastNanos) {}
 
-    FailoverBackoff(LoopContext context) {
+    FailoverBackoff(ClusterModel context) {
         this.context = context;
     }
 

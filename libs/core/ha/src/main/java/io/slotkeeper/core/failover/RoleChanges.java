@@ -14,10 +14,10 @@ import io.slotkeeper.core.diagnosis.Positions;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.loop.EventDeduplicator;
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.Election;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /** Handles a primary that was replaced or demoted without an election. */
 final class RoleChanges {
-    private final LoopContext context;
+    private final ClusterModel context;
     private final Promotions promotions;
     private final ShardDrivers drivers;
     private final EventDeduplicator events;
@@ -43,7 +43,7 @@ final class RoleChanges {
     private final Map<String, Long> noPrimarySince = new HashMap<>();
     private final Map<String, Long> replacedSince = new HashMap<>();
 
-    RoleChanges(LoopContext context, Promotions promotions, EventDeduplicator events, FailoverBackoff backoff) {
+    RoleChanges(ClusterModel context, Promotions promotions, EventDeduplicator events, FailoverBackoff backoff) {
         this.context = context;
         this.promotions = promotions;
         this.drivers = new ShardDrivers(context);

@@ -1,8 +1,8 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.RefusalCode;
@@ -17,12 +17,12 @@ import java.util.function.Consumer;
  * fence still follow, and the answer must name their result.
  */
 final class ServingWaits {
-    private final LoopContext context;
+    private final ClusterModel context;
     private final List<Wait> waits = new ArrayList<>();
 
     private record Wait(PromotionRequest request, long beganNanos, String lossText, Consumer<PromotionResult> answer) {}
 
-    ServingWaits(LoopContext context) {
+    ServingWaits(ClusterModel context) {
         this.context = context;
     }
 

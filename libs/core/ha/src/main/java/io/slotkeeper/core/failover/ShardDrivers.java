@@ -3,8 +3,8 @@ package io.slotkeeper.core.failover;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.driver.cluster.ClusterShardDriver;
 import io.slotkeeper.core.driver.standalone.StandaloneShardDriver;
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.observation.ClusterModel;
 
 /**
  * Selects the driver for a shard. This is the only class of the failover logic that refers to a driver implementation.
@@ -13,7 +13,7 @@ final class ShardDrivers {
     private final ShardDriver cluster;
     private final ShardDriver standalone;
 
-    ShardDrivers(LoopContext context) {
+    ShardDrivers(ClusterModel context) {
         this.cluster = new ClusterShardDriver(context);
         this.standalone = new StandaloneShardDriver(context);
     }

@@ -54,12 +54,7 @@ public sealed interface ControlEvent {
      *
      * @param runId the run ID of the process that answered; empty if the server requires a password or TLS
      */
-    record NodeProbed(NodeId node, Presence found, String runId) implements ControlEvent {
-        /** Creates the result of a probe for an address at which only this node can answer. */
-        public NodeProbed(NodeId node, boolean answered) {
-            this(node, answered ? Presence.EXPECTED_NODE : Presence.NO_REPLY, "");
-        }
-    }
+    record NodeProbed(NodeId node, Presence found, String runId) implements ControlEvent {}
 
     /**
      * A request for the leader has arrived. The loop answers it exactly once, with an {@link Effect.Answer} that has

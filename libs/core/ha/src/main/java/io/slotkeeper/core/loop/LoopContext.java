@@ -4,10 +4,8 @@ import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.diagnosis.Evidence;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.observation.ForgetBlacklist;
-import io.slotkeeper.core.observation.Introductions;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
@@ -28,7 +26,6 @@ import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.safety.Subject;
-import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,14 +47,10 @@ public final class LoopContext extends ClusterModel {
     private final Map<Long, Consumer<CommandOutcome>> pendingCommands = new HashMap<>();
     private final Set<String> pendingProposals = new HashSet<>();
     private final PendingRequests requests = new PendingRequests();
-    private final Introductions introductions = new Introductions(this);
+
     private final FeatureGate features = new FeatureGate(this);
     private List<Effect> effects = new ArrayList<>();
     private long nextNumber = 1;
-
-    private Optional<ActiveMigrations> moves = Optional.empty();
-    private List<SlotMove> leftoverKeys = List.of();
-    private Map<String, SlotSet> manualMigrations = Map.of();
 
     private long lagMillis;
     private long laggedNanos;
@@ -82,54 +75,6 @@ public final class LoopContext extends ClusterModel {
     public LoopContext next(boolean leads, long newTerm) {
         requests.abandonAll().forEach(this::emit);
         return new LoopContext(this, leads, newTerm);
-    }
-
-    @Override
-    public boolean isInCutover(String shard) {
-        return moves.isPresent() && moves.get().isInCutover(shard);
-    }
-
-    public Introductions introductions() {
-        return introductions;
-    }
-
-    /** See {@link ActiveMigrations#slotsWithNoKeysMoved}. */
-    public SlotSet slotsWithNoKeysMoved() {
-        return moves.isPresent() ? moves.get().slotsWithNoKeysMoved() : SlotSet.empty();
-    }
-
-    /**
-     * Returns the slots for which the shard holds leftover keys that are about to be deleted. These keys must not be
-     * mistaken for migrated keys, and no other keys of these slots may be migrated to the shard.
-     */
-    public SlotSet leftoverKeysAt(String shard) {
-        SlotSet slots = SlotSet.empty();
-        for (SlotMove move : leftoverKeys) {
-            slots = move.from().equals(shard) ? slots.union(move.slots()) : slots;
-        }
-        return slots;
-    }
-
-    /** Sets the leftover keys. Each move leads from the shard that holds such keys to the owner of their slots. */
-    public void leftoverKeys(List<SlotMove> moves) {
-        leftoverKeys = List.copyOf(moves);
-    }
-
-    /**
-     * Returns the slots that the operator has started to migrate to the shard manually, even if the nodes have since
-     * lost their IMPORTING or MIGRATING state.
-     */
-    public SlotSet manualMigrationsTo(String shard) {
-        return manualMigrations.getOrDefault(shard, SlotSet.empty());
-    }
-
-    /** Sets the slots that are being migrated manually, by target shard ID. */
-    public void manualMigrations(Map<String, SlotSet> slots) {
-        manualMigrations = Map.copyOf(slots);
-    }
-
-    public void setActiveMigrations(ActiveMigrations migrations) {
-        moves = Optional.of(migrations);
     }
 
     /**

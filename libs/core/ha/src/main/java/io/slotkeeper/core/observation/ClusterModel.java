@@ -13,6 +13,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.FencingToken;
@@ -32,6 +33,7 @@ import io.slotkeeper.core.safety.StreamOffset;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -82,11 +84,15 @@ public abstract class ClusterModel {
     private final Map<String, Optional<StreamOffset>> requiredWrites = new HashMap<>();
 
     private final MovedPrimaries movedPrimaries = new MovedPrimaries(this);
+    private final Introductions introductions = new Introductions(this);
     private final boolean leader;
     private final long leaderSinceNanos;
     private long term;
     private ClusterState state = ClusterState.initial();
     private SlotSet moving = SlotSet.empty();
+    private Optional<ActiveMigrations> moves = Optional.empty();
+    private List<SlotMove> leftoverKeys = List.of();
+    private Map<String, SlotSet> manualMigrations = Map.of();
     private Moment now;
 
     protected ClusterModel(ControlOptions options) {
@@ -140,7 +146,52 @@ public abstract class ClusterModel {
     /**
      * Returns whether writes to the shard are paused for the cutover of a slot migration, or are about to be paused.
      */
-    public abstract boolean isInCutover(String shard);
+    public boolean isInCutover(String shard) {
+        return moves.isPresent() && moves.get().isInCutover(shard);
+    }
+
+    public Introductions introductions() {
+        return introductions;
+    }
+
+    /** See {@link ActiveMigrations#slotsWithNoKeysMoved}. */
+    public SlotSet slotsWithNoKeysMoved() {
+        return moves.isPresent() ? moves.get().slotsWithNoKeysMoved() : SlotSet.empty();
+    }
+
+    /**
+     * Returns the slots for which the shard holds leftover keys that are about to be deleted. These keys must not be
+     * mistaken for migrated keys, and no other keys of these slots may be migrated to the shard.
+     */
+    public SlotSet leftoverKeysAt(String shard) {
+        SlotSet slots = SlotSet.empty();
+        for (SlotMove move : leftoverKeys) {
+            slots = move.from().equals(shard) ? slots.union(move.slots()) : slots;
+        }
+        return slots;
+    }
+
+    /** Sets the leftover keys. Each move leads from the shard that holds such keys to the owner of their slots. */
+    public void leftoverKeys(List<SlotMove> moves) {
+        leftoverKeys = List.copyOf(moves);
+    }
+
+    /**
+     * Returns the slots that the operator has started to migrate to the shard manually, even if the nodes have since
+     * lost their IMPORTING or MIGRATING state.
+     */
+    public SlotSet manualMigrationsTo(String shard) {
+        return manualMigrations.getOrDefault(shard, SlotSet.empty());
+    }
+
+    /** Sets the slots that are being migrated manually, by target shard ID. */
+    public void manualMigrations(Map<String, SlotSet> slots) {
+        manualMigrations = Map.copyOf(slots);
+    }
+
+    public void setActiveMigrations(ActiveMigrations migrations) {
+        moves = Optional.of(migrations);
+    }
 
     public ConfigEpochs configEpochs() {
         return configEpochs;

@@ -1,7 +1,7 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.observation.ClusterModel;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class NodeDispatcher {
     /** From Redis 7.2 on, a forgotten node cannot be met for a minute. It should rejoin soon after that. */
     private static final long MAX_MEET_BACKOFF_MILLIS = 4000;
 
-    private final LoopContext context;
+    private final ClusterModel context;
 
     /** The attempts since the node last needed no repair. */
     private final Map<RepairRule, Attempt> attempts = new EnumMap<>(RepairRule.class);
@@ -36,7 +36,7 @@ final class NodeDispatcher {
     /** The last command of a rule, and the number of commands so far. */
     private record Attempt(boolean done, long endedNanos, int count) {}
 
-    NodeDispatcher(LoopContext context) {
+    NodeDispatcher(ClusterModel context) {
         this.context = context;
         this.nextUrgentNanos = context.now().nanos();
     }

@@ -1,9 +1,9 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.slot.SlotRange;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * state of one leader.
  */
 final class OrphanSlotTracker {
-    private final LoopContext context;
+    private final ClusterModel context;
     private final Map<Integer, Orphan> bySlot = new TreeMap<>();
 
     /** The state of one orphan slot. */
@@ -57,7 +57,7 @@ final class OrphanSlotTracker {
         }
     }
 
-    OrphanSlotTracker(LoopContext context) {
+    OrphanSlotTracker(ClusterModel context) {
         this.context = context;
     }
 

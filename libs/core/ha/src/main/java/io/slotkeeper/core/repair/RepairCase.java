@@ -2,13 +2,13 @@ package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.observation.ClaimTable;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.observation.ConfigEpochs;
 import io.slotkeeper.core.observation.Introductions;
 import io.slotkeeper.core.operation.OperationKind;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param observed the node, which is up
  * @param reported the node's latest report
  */
-record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, ReportedNodeState reported) {
+record RepairCase(ClusterModel context, ShardView shard, ObservedNode observed, ReportedNodeState reported) {
 
     boolean isPrimaryOfMap() {
         return observed.id().equals(shard.primary().id());
@@ -72,7 +72,7 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
 
     /** Returns whether the node's agent has reported its replication history, or has had enough time to read it. */
     boolean isDataKnown() {
-        return observed.data().isPresent() || isKnownFor(LoopContext.DATA_REPORT_TIMEOUT_MILLIS);
+        return observed.data().isPresent() || isKnownFor(ClusterModel.DATA_REPORT_TIMEOUT_MILLIS);
     }
 
     /**

@@ -3,9 +3,9 @@ package io.slotkeeper.core.replication;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -35,7 +35,7 @@ final class ReplicaTracker {
     /** The minimum time between rounds, unless the members have changed. A round can fail at once. */
     private static final long MIN_INTERVAL_MILLIS = 100;
 
-    private final LoopContext context;
+    private final ClusterModel context;
     private final long beganNanos;
     private final Map<NodeId, Stable<Long>> targetOffsets = new HashMap<>();
     private final Map<NodeId, Long> behindNanos = new HashMap<>();
@@ -52,7 +52,7 @@ final class ReplicaTracker {
         }
     }
 
-    ReplicaTracker(LoopContext context) {
+    ReplicaTracker(ClusterModel context) {
         this.context = context;
         this.beganNanos = context.now().nanos();
         this.plannedNanos = beganNanos;

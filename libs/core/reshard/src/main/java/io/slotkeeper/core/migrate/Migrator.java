@@ -1,8 +1,8 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.loop.ActiveMigrations;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.observation.ActiveMigrations;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;

@@ -3,10 +3,10 @@ package io.slotkeeper.core.migrate;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardConditions;
 import io.slotkeeper.core.diagnosis.ShardView;
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * the source or target needs a higher config epoch     see {@link ClaimTable}
  * </pre>
  */
-record OwnerChangeCheck(LoopContext context) {
+record OwnerChangeCheck(ClusterModel context) {
     /**
      * How long a new leader waits for the claim of a silent node. The previous leader may have had no time to exceed
      * that claim's config epoch.

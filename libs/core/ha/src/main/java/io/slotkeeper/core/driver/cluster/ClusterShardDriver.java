@@ -3,10 +3,10 @@ package io.slotkeeper.core.driver.cluster;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.driver.ShardDriver;
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.PermittedCommand;
@@ -20,10 +20,10 @@ import java.util.OptionalLong;
 
 /** The {@link ShardDriver} for Redis Cluster. */
 public final class ClusterShardDriver implements ShardDriver {
-    private final LoopContext context;
+    private final ClusterModel context;
     private final PromoteCommands promoteCommands;
 
-    public ClusterShardDriver(LoopContext context) {
+    public ClusterShardDriver(ClusterModel context) {
         this.context = context;
         this.promoteCommands = new PromoteCommands(context);
     }

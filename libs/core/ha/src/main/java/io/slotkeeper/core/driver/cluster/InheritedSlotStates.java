@@ -1,9 +1,9 @@
 package io.slotkeeper.core.driver.cluster;
 
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.observation.OpenSlots;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
@@ -29,7 +29,7 @@ final class InheritedSlotStates {
      * Returns the states to inherit. Slots that an operation is migrating from or to the shard are left out, because
      * the Raft log determines their state.
      */
-    static List<SlotStateChange> of(LoopContext context, Shard shard) {
+    static List<SlotStateChange> of(ClusterModel context, Shard shard) {
         Side own = new Side(context, shard);
         SlotSet ofOperations = OpenSlots.underMigrationOf(context.state(), shard.id());
         boolean isMigrating = showsMigration(context, shard);
@@ -50,7 +50,7 @@ final class InheritedSlotStates {
         return inherited;
     }
 
-    private static boolean showsMigration(LoopContext context, Shard shard) {
+    private static boolean showsMigration(ClusterModel context, Shard shard) {
         return !context.manualMigrationsTo(shard.id()).isEmpty()
                 || context.reportedState(shard.primary())
                         .filter(nodeState -> !nodeState.anomalies().openSlots().isEmpty())
@@ -67,7 +67,7 @@ final class InheritedSlotStates {
     /** One side of a migration: a shard and the last reported state of its primary. */
     private record Side(
             Shard shard, Optional<ReportedNodeState> nodeState, SlotSet leftoverKeys, SlotSet manualMigrations) {
-        Side(LoopContext context, Shard shard) {
+        Side(ClusterModel context, Shard shard) {
             this(
                     shard,
                     context.reportedState(shard.primary()),

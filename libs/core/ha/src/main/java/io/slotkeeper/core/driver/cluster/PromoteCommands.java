@@ -2,9 +2,9 @@ package io.slotkeeper.core.driver.cluster;
 
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.observation.OpenSlots;
 import io.slotkeeper.core.observation.SlotClaim;
 import io.slotkeeper.core.operation.SlotBatch;
@@ -26,9 +26,9 @@ import java.util.OptionalLong;
  * claims of former primaries.
  */
 final class PromoteCommands {
-    private final LoopContext context;
+    private final ClusterModel context;
 
-    PromoteCommands(LoopContext context) {
+    PromoteCommands(ClusterModel context) {
         this.context = context;
     }
 

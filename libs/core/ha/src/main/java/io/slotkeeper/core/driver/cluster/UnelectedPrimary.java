@@ -4,8 +4,8 @@ import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardConditions;
 import io.slotkeeper.core.diagnosis.ShardView;
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class UnelectedPrimary {
     private UnelectedPrimary() {}
 
-    static Optional<ObservedNode> of(LoopContext context, ShardView view) {
+    static Optional<ObservedNode> of(ClusterModel context, ShardView view) {
         if (view.primary().isUpAs(NodeRole.REPLICA)) {
             return primaryFollowedByOldPrimary(view);
         }
@@ -51,7 +51,7 @@ final class UnelectedPrimary {
                         && replica.reports(v -> v.isPrimaryOf(view.shard().slots())));
     }
 
-    private static Optional<ObservedNode> takerOfSlots(LoopContext context, ShardView view) {
+    private static Optional<ObservedNode> takerOfSlots(ClusterModel context, ShardView view) {
         ReportedNodeState loser = view.primary().reportedState().orElseThrow();
         return claimantsWithHigherEpoch(view, loser)
                 .filter(node -> wasReplicaOf(context, node, loser))
@@ -68,7 +68,7 @@ final class UnelectedPrimary {
      * Returns the successor of a primary that is down, but only if it is not known to lack any writes. The old primary
      * may still come back with its data.
      */
-    private static Optional<ObservedNode> successorOf(LoopContext context, ShardView view, ReportedNodeState dead) {
+    private static Optional<ObservedNode> successorOf(ClusterModel context, ShardView view, ReportedNodeState dead) {
         return claimantsWithHigherEpoch(view, dead)
                 .filter(node -> wasReplicaOf(context, node, dead))
                 .filter(node -> knowSameElections(node, view.primary()) && hadAllWrites(view, node))
@@ -89,7 +89,7 @@ final class UnelectedPrimary {
      * Returns whether slots are migrating from or to the shard. Only a promote command passes on their IMPORTING or
      * MIGRATING state.
      */
-    private static boolean hasMigratingSlots(LoopContext context, Shard shard) {
+    private static boolean hasMigratingSlots(ClusterModel context, Shard shard) {
         return !InheritedSlotStates.of(context, shard).isEmpty()
                 || context.state()
                         .operations()
@@ -126,7 +126,7 @@ final class UnelectedPrimary {
      * Returns whether the node's current process has replicated from the primary. This rules out a former primary that
      * has won by gossip and holds older data.
      */
-    private static boolean wasReplicaOf(LoopContext context, ObservedNode node, ReportedNodeState primary) {
+    private static boolean wasReplicaOf(ClusterModel context, ObservedNode node, ReportedNodeState primary) {
         return context.sessionOf(node.node())
                 .flatMap(AgentSession::previousState)
                 .filter(before -> before.runId().equals(node.runId())

@@ -3,9 +3,9 @@ package io.slotkeeper.core.driver.standalone;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.driver.ShardDriver;
-import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -24,9 +24,9 @@ import java.util.Optional;
  * There are no claims that could win by gossip, and every node must be told whom to follow.
  */
 public final class StandaloneShardDriver implements ShardDriver {
-    private final LoopContext context;
+    private final ClusterModel context;
 
-    public StandaloneShardDriver(LoopContext context) {
+    public StandaloneShardDriver(ClusterModel context) {
         this.context = context;
     }
 

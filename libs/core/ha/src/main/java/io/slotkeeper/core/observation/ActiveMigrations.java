@@ -1,4 +1,4 @@
-package io.slotkeeper.core.loop;
+package io.slotkeeper.core.observation;
 
 import io.slotkeeper.core.slot.SlotSet;
 
