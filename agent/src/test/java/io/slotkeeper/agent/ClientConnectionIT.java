@@ -9,6 +9,7 @@ import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
+import io.slotkeeper.agent.node.RenamedCommands;
 import io.slotkeeper.agent.node.Secret;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
@@ -63,6 +64,25 @@ class ClientConnectionIT {
         assertThat(replies.get(4).isAbsent()).isTrue();
         assertThat(replies.get(5).fields()).containsEntry("maxmemory", "0");
         assertThat(replies.get(6).error()).contains("unknown command").doesNotContain("secret");
+    }
+
+    @Test
+    void aRenamedCommandRunsUnderItsNewNameWhichNoErrorShows() {
+        start(server -> server.withLine("rename-command CONFIG c-5f2a"));
+        connect(harness.options(0)
+                .withRenamed(RenamedCommands.parse(List.of("CONFIG=c-5f2a", "ECHO=e-91bd")))
+                .build());
+
+        List<NodeReply> replies = run(
+                RedisRequest.configSet("maxmemory-samples", "7"),
+                RedisRequest.configGet("maxmemory-samples"),
+                RedisRequest.of("CONFIG", "NO-SUCH-SUBCOMMAND"),
+                RedisRequest.of("ECHO", "not renamed on this server"));
+
+        assertThat(replies.get(0).text()).isEqualTo("OK");
+        assertThat(replies.get(1).setting()).isEqualTo("7");
+        assertThat(replies.get(2).error()).contains("CONFIG HELP").doesNotContainIgnoringCase("5f2a");
+        assertThat(replies.get(3).error()).contains("unknown command", "ECHO").doesNotContain("91bd");
     }
 
     @Test

@@ -171,16 +171,21 @@ public final class ClientConnection implements NodeCommands {
     }
 
     /** Sends one command. A server error is returned as a reply; the future fails only if the connection fails. */
-    private static Future<NodeReply> exchange(RedisConnection connection, RedisRequest request) {
+    private Future<NodeReply> exchange(RedisConnection connection, RedisRequest request) {
+        String command = request.toString();
+        // The client encodes a command name as ISO 8859-1.
+        String name =
+                new String(options.renamed().of(command).getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
         // Avoid the client's predefined commands: they check the arity, and the error message for a mismatch contains
         // the arguments.
-        var converted = io.vertx.redis.client.Request.cmd(Command.create(request.toString()));
+        var converted = io.vertx.redis.client.Request.cmd(Command.create(name));
         request.arguments().forEach(converted::arg);
         return connection
                 .send(converted)
                 .map(ClientConnection::reply)
                 .recover(failure -> failure instanceof Response error && isFromServer(error)
-                        ? Future.succeededFuture(reply(error))
+                        ? Future.succeededFuture(NodeReply.error(
+                                options.renamed().redact(command, reply(error).error())))
                         : Future.failedFuture(failure));
     }
 

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The new names that {@code rename-command} has given to commands of the servers. They are secrets, so no message shows them.
@@ -41,6 +42,13 @@ public record RenamedCommands(Map<String, String> names) {
     /** Returns the name under which the servers know a command. */
     public String of(String command) {
         return names.getOrDefault(command, command);
+    }
+
+    /** Replaces the new name of a command in the server's error for it. The server may have converted that name to upper case. */
+    String redact(String command, String error) {
+        return names.containsKey(command)
+                ? error.replaceAll("(?i)(?<!\\w)" + Pattern.quote(names.get(command)) + "(?!\\w)", command)
+                : error;
     }
 
     @Override
