@@ -73,13 +73,15 @@ final class Libc {
      * @param entries two ints per {@code struct pollfd} on a little-endian machine: the descriptor and the events
      */
     static void poll(int[] entries) throws ErrnoException {
-        try (Arena arena = Arena.ofConfined()) {
-            call(POLL, arena.allocateFrom(JAVA_INT, entries).address(), entries.length / 2, -1);
-        } catch (ErrnoException e) {
-            if (e.errno() != EINTR) {
-                throw e;
+        while (true) {
+            try (Arena arena = Arena.ofConfined()) {
+                call(POLL, arena.allocateFrom(JAVA_INT, entries).address(), entries.length / 2, -1);
+                return;
+            } catch (ErrnoException e) {
+                if (e.errno() != EINTR) {
+                    throw e;
+                }
             }
-            poll(entries);
         }
     }
 
