@@ -224,7 +224,8 @@ final class KeyInspector {
                 + free.bytes() + " bytes below its maxmemory; beyond that " + free.consequence());
     }
 
-    /** Fails with the name of the first time series that has a compaction rule, because RedisTimeSeries omits these rules from {@code DUMP}.
+    /**
+     * Fails with the name of the first time series that has a compaction rule, because RedisTimeSeries omits these rules from {@code DUMP}.
      * The target of a rule is in the same slot as its source.
      */
     static Future<Void> requireNoRules(NodeCommands node, List<byte[]> keys) {

@@ -19,6 +19,12 @@ import java.util.TreeMap;
  * @param runId the run ID of the process that replied
  */
 record DeclaredSnapshot(Map<String, String> values, Set<String> unreadable, String runId, boolean primary) {
+    /** Omits the values, which include password hashes. */
+    @Override
+    public String toString() {
+        return "DeclaredSnapshot" + values.keySet();
+    }
+
     /** Returns the requests that read the snapshot. */
     static List<RedisRequest> queries(Declared wanted) {
         List<RedisRequest> queries = new ArrayList<>(List.of(RedisRequest.INFO_SERVER, RedisRequest.of("ACL", "LIST")));

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the {@link SettingsInheritance}  on the node. Runs on the agent's event loop. */
+/** Runs the {@link SettingsInheritance} on the node. Runs on the agent's event loop. */
 public final class InheritedSettings {
     private static final Logger LOG = LoggerFactory.getLogger(InheritedSettings.class);
 

@@ -68,7 +68,7 @@ public record MeasureSlotsHandler(NodeCommands node) {
                 .compose(replies -> NodeReply.requireAccepted(replies, error -> "the node refused: " + error));
     }
 
-    /** The work for one command.  */
+    /** The work for one command. */
     private final class Measurement {
         private final MeasureSlots command;
         private final InfoReply memory;

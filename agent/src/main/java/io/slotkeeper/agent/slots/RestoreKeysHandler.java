@@ -198,8 +198,7 @@ public final class RestoreKeysHandler {
                             return Future.succeededFuture();
                         }
                         // A client has written one of the keys meanwhile. MIGRATE reports only the first error, so
-                        // check
-                        // the owner again.
+                        // check the owner again.
                         return reply.error().contains("BUSYKEY")
                                 ? restore(keys)
                                 : Future.failedFuture(migrate.describeError(reply));
