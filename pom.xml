@@ -74,6 +74,8 @@
     <!-- The quick tier, as JUnit tag expressions; the profiles at the end select other tests. CONTRIBUTING.md describes the tiers. -->
     <tier.unit-tests>!full</tier.unit-tests>
     <tier.integration-tests>quick</tier.integration-tests>
+    <!-- Formatting all sources takes a minute of CPU time, so only the full tier checks the format. -->
+    <format.check-phase>none</format.check-phase>
     <!-- Whether to skip the CDS archives (dist, and the JVMs of system tests) and the packages (dist). -->
     <cds.skip>true</cds.skip>
     <packages.skip>true</packages.skip>
@@ -673,7 +675,8 @@
                        members. -->
                   <ignoredNonTestScopedDependency>com.hazelcast:hazelcast</ignoredNonTestScopedDependency>
                   <!-- Transitive dependencies of the Kubernetes client, which needs them at run time. Tests inspect the
-                       Lease, and generate the roles. -->
+                       Lease, and generate the roles and the CRDs. -->
+                  <ignoredNonTestScopedDependency>io.fabric8:kubernetes-model-apiextensions</ignoredNonTestScopedDependency>
                   <ignoredNonTestScopedDependency>io.fabric8:kubernetes-model-rbac</ignoredNonTestScopedDependency>
                   <ignoredNonTestScopedDependency>io.fabric8:kubernetes-model-coordination</ignoredNonTestScopedDependency>
                 </ignoredNonTestScopedDependencies>
@@ -766,7 +769,7 @@
           <executions>
             <execution>
               <id>formatted</id>
-              <phase>process-sources</phase>
+              <phase>${format.check-phase}</phase>
               <goals>
                 <goal>check</goal>
               </goals>
@@ -873,6 +876,7 @@
       <properties>
         <tier.unit-tests>full</tier.unit-tests>
         <tier.integration-tests>!quick</tier.integration-tests>
+        <format.check-phase>process-sources</format.check-phase>
         <cds.skip>false</cds.skip>
         <packages.skip>false</packages.skip>
       </properties>
@@ -883,6 +887,7 @@
       <properties>
         <tier.unit-tests/>
         <tier.integration-tests/>
+        <format.check-phase>process-sources</format.check-phase>
         <cds.skip>false</cds.skip>
         <packages.skip>false</packages.skip>
       </properties>

@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a certificate that the other nodes would reject is detected before a node loads it. */
+@Tag("full")
 class CertificateRenewalTest {
     @TempDir
     Path directory;

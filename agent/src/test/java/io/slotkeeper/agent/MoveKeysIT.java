@@ -20,11 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests moving keys from node 0 with {@code MIGRATE}. */
-@Tag("quick")
 class MoveKeysIT {
     private static final SlotSet SLOTS = SlotSet.parse("0-40");
     private static final int MAX_COMMANDS = 200;

@@ -28,10 +28,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests authorization for the REST API and the stream. */
+@Tag("full")
 class AccessTest {
     private static final String ADMIN = "0123456789abcdefADMIN";
     private static final String READER = "0123456789abcdefREAD=";

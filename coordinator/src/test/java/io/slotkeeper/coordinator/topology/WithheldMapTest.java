@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the topology port and the REST API refuse the parts of the map that a coordinator withholds. */
+@Tag("full")
 class WithheldMapTest {
     private static final String REFUSED = "-LOADING " + MapStanding.REFUSAL;
 

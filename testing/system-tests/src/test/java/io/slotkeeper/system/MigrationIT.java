@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -78,7 +77,6 @@ class MigrationIT {
     }
 
     @Test
-    @Tag("quick")
     void everyKeyMovesWithTypeValueAndExpiry(SystemCluster cluster) {
         Pair pair = pair(cluster);
         try (SlotData data = cluster.slotData().fill("m", slots(), KEYS_PER_SLOT, 1);

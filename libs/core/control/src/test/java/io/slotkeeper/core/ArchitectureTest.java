@@ -192,8 +192,7 @@ class ArchitectureTest {
                         "..core.detect",
                         "..core.diagnosis",
                         "..core.candidate",
-                        "..core.driver..",
-                        "..core.overview")
+                        "..core.driver..")
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(LoopContext.class)

@@ -28,12 +28,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which messages each role may send when agents and coordinators use certificates. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class MutualTlsConnectionTest {
     private static final String COMMANDS = AddressNames.agent("a1", "x");
     private static final String REQUESTS = "slotkeeper.internal.coordinator.c1.promote";

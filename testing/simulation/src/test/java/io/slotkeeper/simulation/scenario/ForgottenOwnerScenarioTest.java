@@ -20,6 +20,7 @@ import io.slotkeeper.simulation.redis.Release;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Slots 0-9 have migrated from s1 to s2, and the RDB files of s1 predate the migration. Then {@code CLUSTER FORGET}
  * bans a primary on all nodes for a minute.
  */
+@Tag("full")
 class ForgottenOwnerScenarioTest {
     private final List<String> nodesThatLostSlots = new ArrayList<>();
     private StagedCluster cluster;

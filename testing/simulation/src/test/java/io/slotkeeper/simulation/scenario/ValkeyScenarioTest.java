@@ -28,11 +28,13 @@ import io.slotkeeper.simulation.redis.Release;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests IMPORTING and MIGRATING states that Valkey nodes keep for too long. Slots 0-9 migrate from s1 to s2. */
+@Tag("full")
 class ValkeyScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(3, 2);
 

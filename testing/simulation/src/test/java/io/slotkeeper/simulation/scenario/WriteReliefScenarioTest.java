@@ -15,11 +15,13 @@ import io.slotkeeper.core.request.Result;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests primaries that are up but reject their clients. */
+@Tag("full")
 class WriteReliefScenarioTest {
     @ParameterizedTest
     @EnumSource(

@@ -80,7 +80,6 @@ public final class RetiredNodes {
         } else if (node.isStandalone()) {
             groups.namedBy(node).filter(context::isManaging).ifPresent(group -> keepOut(observed, group));
         } else if (observed.isUp() && !Formation.isFresh(observed) && leases.maySendCommand(node) && isDue(node)) {
-
             runIds.put(node.id(), observed.runId());
             if (observed.reports(this::wouldWin)) {
                 List<NodeId> members =
@@ -110,10 +109,8 @@ public final class RetiredNodes {
             return;
         }
         if (groups.receivesStream(node, group)) {
-
             sendCommand(node, retire(observed), "NODE_RETIRED", "it is now empty and detached");
         } else if (acceptsWrites(observed)) {
-
             sendCommand(node, new AgentCommand.Fence(), "NODE_RETIRED", "it is now fenced and rejects writes");
         }
     }
