@@ -57,11 +57,13 @@ public final class Pipeline implements NodeCommands {
 
     /** Commands that were sent together. */
     private static final class Batch {
+        final String[] commands;
         final ReplyLimit[] limits;
         final List<NodeReply> replies;
         final Promise<List<NodeReply>> promise = Promise.promise();
 
         Batch(int size) {
+            commands = new String[size];
             limits = new ReplyLimit[size];
             replies = new ArrayList<>(size);
         }
@@ -151,6 +153,7 @@ public final class Pipeline implements NodeCommands {
         unanswered.add(batch);
         int index = 0;
         for (RedisRequest request : requests) {
+            batch.commands[index] = request.toString();
             batch.limits[index++] = request.limit();
             append(request.as(renamed), out);
         }
@@ -195,7 +198,8 @@ public final class Pipeline implements NodeCommands {
             pushListener.accept(reply);
             return;
         }
-        batch.replies.add(reply);
+        String command = batch.commands[batch.replies.size()];
+        batch.replies.add(reply.isError() ? NodeReply.error(renamed.redact(command, reply.error())) : reply);
         if (batch.replies.size() == batch.limits.length) {
             unanswered.remove();
             sendHeld();

@@ -50,6 +50,15 @@ class PipelineIT {
     }
 
     @Test
+    void anErrorDoesNotShowTheNewNameOfACommand() throws TimeoutException {
+        RenamedCommands renamed = RenamedCommands.parse(List.of("ECHO=e-91bd"));
+
+        List<NodeReply> replies = withPipeline(renamed, node -> node.run(List.of(RedisRequest.of("PING"), echo("a"))));
+
+        assertThat(replies.get(1).error()).contains("unknown command", "ECHO").doesNotContain("91bd");
+    }
+
+    @Test
     void aLargeCommandArrivesWhole() throws TimeoutException {
         String large = IntStream.range(0, 200_000).mapToObj(Integer::toString).collect(Collectors.joining());
 
@@ -130,11 +139,15 @@ class PipelineIT {
     }
 
     private <T> T withPipeline(Function<Pipeline, Future<T>> action) throws TimeoutException {
+        return withPipeline(RenamedCommands.NONE, action);
+    }
+
+    private <T> T withPipeline(RenamedCommands renamed, Function<Pipeline, Future<T>> action) throws TimeoutException {
         RedisAddress address = RedisAddress.tcp("127.0.0.1", redis.server(0).port());
         Promise<T> result = Promise.promise();
         // A pipeline belongs to the thread that creates it. A callback on a completed future would run on this one.
         vertx.runOnContext(onEventLoop -> sockets.connect(address)
-                .compose(socket -> action.apply(new Pipeline(socket, address, RenamedCommands.NONE)))
+                .compose(socket -> action.apply(new Pipeline(socket, address, renamed)))
                 .onComplete(result));
         return result.future().await(30, TimeUnit.SECONDS);
     }
