@@ -59,6 +59,30 @@ class ForeignDataScenarioTest {
         assertReplaced();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aForcedFailoverWithoutANameDoesNotPromoteAForeignReplicaThatIsJoining(boolean marked) {
+        cluster.crash(sibling);
+        replica.stop();
+        cluster.run(3000);
+        ForeignData.sync(replica.node(), marked);
+        cluster.redis().standalone().replicaOf(replica.node(), primary.node());
+        primary.stop();
+        cluster.isolate(primary);
+        cluster.crash(primary);
+        replica.restart();
+        cluster.run(10_000);
+        assertThat(cluster.log().state().membership().joining())
+                .contains(replica.node().id());
+        assertThat(status()).doesNotContain("failover jobs --force");
+
+        cluster.request(new PromotionRequest(
+                ElectionKind.FAILOVER, GROUP, Optional.empty(), 1000, false, Optional.empty(), true));
+        cluster.run(5000);
+
+        assertThat(cluster.primaryOf(GROUP)).as(cluster::trace).isEqualTo(primary);
+    }
+
     /** The pause of a switchover changes the sync guard, and its rollback must not open that guard. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

@@ -41,12 +41,17 @@ public record Eligibility(ClusterState state) {
         for (ObservedNode replica : view.replicas()) {
             Origin origin = view.data().originOf(replica);
             if (origin.isForeign() || origin == Origin.UNREAD) {
-                excluded.putIfAbsent(replica.id(), origin.isForeign() ? Exclusion.FOREIGN_DATA : Exclusion.DATA_UNREAD);
+                excludeForData(excluded, replica, origin.isForeign() ? Exclusion.FOREIGN_DATA : Exclusion.DATA_UNREAD);
             } else if (replica.hasDiverged()) {
-                excluded.putIfAbsent(replica.id(), Exclusion.DIVERGED);
+                excludeForData(excluded, replica, Exclusion.DIVERGED);
             }
         }
         return excluded;
+    }
+
+    /** A forced request accepts a joining replica, so that exclusion must not hide one for its data. */
+    private static void excludeForData(Map<NodeId, Exclusion> excluded, ObservedNode replica, Exclusion reason) {
+        excluded.merge(replica.id(), reason, (first, _) -> first == Exclusion.JOINING ? reason : first);
     }
 
     private static boolean isFailureReported(ShardView view) {
