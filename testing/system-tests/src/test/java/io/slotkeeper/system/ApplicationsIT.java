@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.slotkeeper.client.Coordinators;
 import io.slotkeeper.client.Node;
+import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.client.jedis.JedisAdapter;
+import io.slotkeeper.client.vertx.FollowingRedis;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
+import io.vertx.core.Vertx;
+import io.vertx.redis.client.RedisOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
@@ -142,6 +147,34 @@ class ApplicationsIT {
                     "coordinators of other clusters", MAX_OUTAGE, () -> Promote.bySwitchover(cluster.rest(), "s3"));
         } finally {
             FreePorts.release(unusedPort);
+        }
+    }
+
+    @Test
+    void aVertxClientLeavesTheMapOfAnotherClusterOnceItsSeedAnswers(SystemCluster cluster) throws Exception {
+        int unusedPort = FreePorts.reserve();
+        RedisServer seed = cluster.server(cluster.replicas("s1").get(0));
+        RedisOptions options = ClientSettings.vertx(seed.address(), cluster.login());
+        Vertx vertx = Vertx.vertx();
+        try (ScriptedCoordinator other = ScriptedCoordinator.ofAnotherCluster(unusedPort);
+                SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(other.address()))) {
+            slots.awaitMap(SystemCluster.SOON);
+            FollowingRedis redis = FollowingRedis.create(vertx, slots, options, RetryPolicy.DEFAULT);
+            seed.sigstop();
+            try {
+                // This completes only after the client has stopped waiting for its seed.
+                redis.connect().otherwiseEmpty().await(30, TimeUnit.SECONDS);
+                assertThat(slots.live()).isTrue();
+            } finally {
+                seed.sigcontUnlessKilled();
+            }
+
+            Await.until(SystemCluster.SOON, () -> "the client to drop the foreign map", () -> !slots.live());
+            redis.close().await();
+        } finally {
+            vertx.close().await();
+            FreePorts.release(unusedPort);
+            cluster.heal();
         }
     }
 

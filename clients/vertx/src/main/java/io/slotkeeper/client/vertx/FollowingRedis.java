@@ -62,6 +62,8 @@ public final class FollowingRedis implements Redis {
     private static final ClusterModeCheck MODE =
             new ClusterModeCheck("FollowingGroupRedis, or Vert.x's client with RedisClientType.SENTINEL");
     private static final long DISCOVERY_TIMEOUT_MILLIS = 1000;
+    private static final long DISCOVERY_RETRY_MILLIS = 2000;
+
     private final SlotMapSubscription slots;
     private final VertxClusterClient cluster;
     private final Routing routing;
@@ -69,6 +71,7 @@ public final class FollowingRedis implements Redis {
 
     private final AtomicReference<Future<Void>> identified = new AtomicReference<>();
     private final Set<ShardedSubscription> subscriptions = ConcurrentHashMap.newKeySet();
+    private volatile boolean closed;
 
     private FollowingRedis(
             Vertx vertx, SlotMapSubscription slots, RedisOptions options, RetryPolicy policy, String zone) {
@@ -214,8 +217,8 @@ public final class FollowingRedis implements Redis {
     }
 
     /**
-     * Asks the seed nodes, once, which cluster they belong to. The future completes when they have replied or the query
-     * has failed. It fails only if the servers run without cluster mode.
+     * Asks the seed nodes which cluster they belong to. The future completes when they have replied, or the first query
+     * has failed or timed out. It fails only if the servers run without cluster mode.
      */
     private Future<Void> identifyCluster() {
         Future<Void> before = identified.get();
@@ -226,17 +229,27 @@ public final class FollowingRedis implements Redis {
         if (!identified.compareAndSet(null, done.future())) {
             return identified.get();
         }
-        // A closed client throws.
-        Future.succeededFuture()
-                .compose(_ -> cluster.unchanged().connect())
-                .compose(node ->
-                        node.send(Request.cmd(Command.CLUSTER).arg("SLOTS")).eventually(node::close))
+        askSeeds()
                 .timeout(DISCOVERY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                .onSuccess(ranges -> slots.expect(idsOfNodes(ranges)))
                 .onComplete(answered -> Optional.ofNullable(answered.cause())
                         .flatMap(failure -> MODE.explain(slots.map(), failure))
                         .ifPresentOrElse(done::fail, done::complete));
         return done.future();
+    }
+
+    /** A late reply still counts, and a failed query is repeated, or the client would follow a foreign map for good. */
+    private Future<Response> askSeeds() {
+        // A closed client throws.
+        return Future.succeededFuture()
+                .compose(_ -> cluster.unchanged().connect())
+                .compose(node ->
+                        node.send(Request.cmd(Command.CLUSTER).arg("SLOTS")).eventually(node::close))
+                .onSuccess(ranges -> slots.expect(idsOfNodes(ranges)))
+                .onFailure(failure -> {
+                    if (!closed && MODE.explain(slots.map(), failure).isEmpty()) {
+                        routing.vertx().setTimer(DISCOVERY_RETRY_MILLIS, _ -> askSeeds());
+                    }
+                });
     }
 
     /**
@@ -252,6 +265,7 @@ public final class FollowingRedis implements Redis {
 
     @Override
     public Future<Void> close() {
+        closed = true;
         subscriptions.forEach(ShardedSubscription::close);
         return Future.join(cluster.unchanged().close(), routing.nodes().close()).mapEmpty();
     }
