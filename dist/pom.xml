@@ -74,8 +74,8 @@
                 <!-- A transitive dependency of the CLI, which parses its settings with it. Tests use it to read
                      deploy/compose.yaml. -->
                 <ignoredNonTestScopedDependency>org.yaml:snakeyaml</ignoredNonTestScopedDependency>
-                <!-- A transitive dependency of the CLI. Tests use it to reserve ports. -->
-                <ignoredNonTestScopedDependency>io.slotkeeper:slotkeeper-local-cluster</ignoredNonTestScopedDependency>
+                <!-- Transitive dependencies of the CLI. Tests use them to reserve ports, and to read the servers' options. -->
+                <ignoredNonTestScopedDependency>io.slotkeeper:*</ignoredNonTestScopedDependency>
               </ignoredNonTestScopedDependencies>
             </configuration>
           </execution>
