@@ -10,7 +10,9 @@ import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.Capability;
+import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.Endpoint;
+import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -227,7 +229,11 @@ public final class SlotCutover {
     }
 
     private Future<List<NodeReply>> runOnTarget(List<RedisRequest> requests) {
-        return send(target, requests).compose(replies -> requireAccepted("the target", replies));
+        return send(target, requests)
+                .compose(replies -> NodeReply.requireAccepted(replies, error -> {
+                    String text = refusal("the target", error);
+                    return CommandRefusal.isIn(error) ? MoveProblem.TARGET_REFUSES.message(text) : text;
+                }));
     }
 
     private Future<List<NodeReply>> send(NodeCommands node, List<RedisRequest> requests) {

@@ -87,9 +87,23 @@ class ValkeyIT {
             target.command("ACL", "SETUSER", Security.AGENT_USER, "-exec", "-cluster|setslot");
             liftThrottle(cluster, id);
             Await.until(SystemCluster.SOON, () -> "the handover", () -> cluster.owns("s2", 7));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(cluster.rest()
+                                    .get("/v1/operations/" + id)
+                                    .path("code")
+                                    .asText())
+                            .isEqualTo("TARGET_REFUSES"));
             Await.asserted(SystemCluster.SOON, () -> target.command("CLUSTER", "SETSLOT", "7", "STABLE"));
 
-            cluster.server(cluster.primary("s2")).kill9();
+            String former = cluster.primary("s2");
+            cluster.server(former).kill9();
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "the failover",
+                    () -> !cluster.primary("s2").equals(former));
+            CommandResult resumed = cluster.cli("operations", Long.toString(id), "--resume");
+            assertThat(resumed.code()).as(resumed.toString()).isZero();
 
             assertAllKeysArrive(cluster, id);
         }
