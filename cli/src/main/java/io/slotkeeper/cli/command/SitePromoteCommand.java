@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
                         + " While both sites run, it loses nothing. It can be repeated.")
 public final class SitePromoteCommand extends SiteCommand {
     private static final int PARALLEL_SHARDS = 16;
+    private static final Duration CONTACT_TIME = Duration.ofSeconds(10);
     private static final Duration RETRY_TIME = Duration.ofSeconds(30);
 
     @Parameters(paramLabel = "ZONE", description = "The standby zone, or any zone of the first site to move back.")
@@ -50,7 +51,7 @@ public final class SitePromoteCommand extends SiteCommand {
 
     @Override
     void run() {
-        askLeaders(zone);
+        awaitContact();
         Optional<View> own = ownLeader();
         View serving = own.filter(view -> !view.text("otherRole").equals("active") || active().isEmpty())
                 .or(this::active)
@@ -84,6 +85,23 @@ public final class SitePromoteCommand extends SiteCommand {
                 () -> own.orElse(serving).client().get("/v1/site"),
                 _ -> terminal.line("The site of zone " + zone + " serves all "
                         + serving.shards().size() + " shards or groups."));
+    }
+
+    /**
+     * Asks the leaders until this command and the standby agree on whether the other site is active, for a limited time. A brief loss of
+     * contact would otherwise turn a planned promotion into a takeover.
+     */
+    private void awaitContact() {
+        long deadline = System.nanoTime() + CONTACT_TIME.toNanos();
+        askLeaders(zone);
+        while (ownLeader().filter(this::disagrees).isPresent() && System.nanoTime() - deadline < 0) {
+            sleepBeforePoll("Interrupted. Nothing was changed.");
+            askLeaders(zone);
+        }
+    }
+
+    private boolean disagrees(View own) {
+        return own.text("role").equals("standby") && own.text("otherRole").equals("active") != active().isPresent();
     }
 
     /** Returns the leader of the coordinators in the site that the zone belongs to. */
