@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,10 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
 /** Tests the quickstart as users run it: as a process with real redis-server children. */
@@ -185,7 +188,7 @@ class QuickstartIT {
         long version;
         List<String> history;
         try (QuickstartProcess first = start(ports, flags).awaitReady()) {
-            write(ports, "kept", "1");
+            writeToBothAofs(ports, data, "kept");
             version = get(ports, "/v1/slots").path("version").asLong();
             history = history(ports);
             assertSecondQuickstartIsRefused(data);
@@ -197,9 +200,7 @@ class QuickstartIT {
         }
         try (QuickstartProcess second = start(ports, flags).awaitReady()) {
             assertKept(ports, version, history, "kept");
-            write(ports, "kept-too", "1");
-            // The AOF is flushed once per second.
-            Awaitility.await().pollDelay(Duration.ofMillis(1500)).until(() -> true);
+            writeToBothAofs(ports, data, "kept-too");
             List<ProcessHandle> children = second.children();
             second.kill9();
             assumeTrue(ProcessReaper.coversKill9(), "requires setpriv; without it, children outlive a killed JVM");
@@ -211,6 +212,39 @@ class QuickstartIT {
             assertThat(third.awaitExit()).isEqualTo(143);
         }
         assertIncompleteDataIsRefused(ports, data, flags);
+    }
+
+    /**
+     * Writes a key, and waits until both nodes' files provably hold the same data. A replica that has just synced may have more than its
+     * AOF shows, and would rightly take over after a restart.
+     */
+    private static void writeToBothAofs(Ports ports, Path data, String key) {
+        int replica = ports.redis() + 1;
+        try (Jedis jedis = new Jedis("127.0.0.1", replica)) {
+            Await.asserted(
+                    SOON,
+                    () -> assertThat(jedis.info())
+                            .contains("master_link_status:up", "aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0"));
+            write(ports, key, "1");
+            // Redis 6.2 has no history markers.
+            String marker = jedis.info().contains("redis_version:6.") ? "" : ".*FUNCTION";
+            for (int port : List.of(ports.redis(), replica)) {
+                Await.asserted(
+                        SOON,
+                        () -> assertThat(aofOf(data.resolve("nodes/" + port)))
+                                .containsPattern("(?s)\r\n" + key + "\r\n" + marker));
+            }
+        }
+    }
+
+    private static String aofOf(Path node) throws IOException {
+        try (Stream<Path> files = Files.walk(node)) {
+            return Files.readString(
+                    files.filter(file -> file.toString().endsWith(".aof"))
+                            .findFirst()
+                            .orElseThrow(),
+                    StandardCharsets.ISO_8859_1);
+        }
     }
 
     private void assertSecondQuickstartIsRefused(Path data) {
