@@ -33,8 +33,8 @@ public record DataSets(LoopContext context) {
         if (shard.state() == ShardState.ACTIVE
                 && view.primary().isUpAs(NodeRole.PRIMARY)
                 && !isCurrent(view)
-                && !view.primary().dataAwaited()
-                && (!view.isPrimaryUnverified() || wasInSync(view.primary()))
+                && (!view.primary().dataAwaited() || wasJustPromoted(view))
+                && (!view.isPrimaryUnverified() || asReplica(view.primary()).isPresent())
                 && !view.data().isForeign(view.primary())) {
             accept(view);
         }
@@ -56,12 +56,26 @@ public record DataSets(LoopContext context) {
                 .isPresent();
     }
 
-    /** A replica that was promoted manually still has its boot guard, although its data does not come from its disk. */
-    private boolean wasInSync(ObservedNode primary) {
+    /**
+     * Returns whether the primary was promoted from a recorded stream. Its new stream is then recorded without its data report, because
+     * replicas without a marker look foreign if it fails first.
+     */
+    private boolean wasJustPromoted(ShardView view) {
+        return view.committed()
+                .dataSet()
+                .filter(known -> known.epoch() < view.shard().epoch())
+                .flatMap(known -> asReplica(view.primary()).filter(before -> known.hasStream(before.replicationId())))
+                .isPresent();
+    }
+
+    /**
+     * Returns the last state of the primary's process as a synced replica. One that was promoted manually still has its boot guard, although
+     * its data does not come from its disk.
+     */
+    private Optional<ReportedNodeState> asReplica(ObservedNode primary) {
         return context.sessionOf(primary.node())
                 .flatMap(AgentSession::previousState)
-                .filter(before -> before.runId().equals(primary.runId()) && before.synced())
-                .isPresent();
+                .filter(before -> before.runId().equals(primary.runId()) && before.synced());
     }
 
     /**
