@@ -12,10 +12,6 @@
   <name>Slotkeeper core: control</name>
   <description>Without I/O or libraries: the control loop, which runs all other decisions, and the status.</description>
 
-  <properties>
-    <tests.compiler>${tests.optimising-compiler}</tests.compiler>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>

@@ -12,10 +12,6 @@
   <name>Slotkeeper core: ha</name>
   <description>Without I/O or libraries: failure detection, leases, failover and repair, for the leader and the agent.</description>
 
-  <properties>
-    <tests.compiler>${tests.optimising-compiler}</tests.compiler>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>

@@ -12,10 +12,6 @@
   <name>Slotkeeper core: manage</name>
   <description>Without I/O or libraries: adoption, groups, users, settings, maintenance and drills.</description>
 
-  <properties>
-    <tests.compiler>${tests.optimising-compiler}</tests.compiler>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>

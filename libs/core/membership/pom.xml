@@ -12,10 +12,6 @@
   <name>Slotkeeper core: membership</name>
   <description>Without I/O or libraries: the registration of nodes and the formation of a cluster.</description>
 
-  <properties>
-    <tests.compiler>${tests.optimising-compiler}</tests.compiler>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>

@@ -12,10 +12,6 @@
   <name>Slotkeeper core: model</name>
   <description>Without I/O or libraries: the slot map, the replicated state, its records, the protocol and the gate.</description>
 
-  <properties>
-    <tests.compiler>${tests.optimising-compiler}</tests.compiler>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -12,10 +12,6 @@
   <name>Slotkeeper core: reshard</name>
   <description>Without I/O or libraries: operations and slot migration.</description>
 
-  <properties>
-    <tests.compiler>${tests.optimising-compiler}</tests.compiler>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ class ConfigCheckTest {
         "coordinator, cluster-port raft-port http-port bridge-port event-bus-port topology-port topology-outside-port",
         "agent, cluster-port http-port peer-lease-port migration-port"
     })
+    @Tag("full")
     void rejectsEveryPairOfEqualPorts(String server, String settings) throws IOException {
         List<String> ports = List.of(settings.split(" ", -1));
         for (int i = 0; i < ports.size(); i++) {

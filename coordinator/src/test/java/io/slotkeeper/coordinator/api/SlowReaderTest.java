@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a client that stops reading. With 60 shards, a snapshot is about 25 kB and a change about 0.5 kB. */
@@ -16,6 +17,7 @@ class SlowReaderTest {
     private static final long LIMIT = 64 * 1024;
 
     @Test
+    @Tag("full")
     void aReaderThatStopsGetsOneSnapshotForItsBacklog() throws IOException {
         try (RunningApi api = new RunningApi()) {
             api.operations.form(60);

@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StreamTest {
@@ -137,6 +138,7 @@ class StreamTest {
     }
 
     @Test
+    @Tag("full")
     void fiveHundredSubscribersGetAllVersionsInOrder() {
         List<StreamClient> streams =
                 IntStream.range(0, 500).mapToObj(i -> connect(Optional.of(4L))).toList();

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GroupViewTest {
@@ -32,6 +33,7 @@ class GroupViewTest {
 
     /** Uses stubs, because a split of real Hazelcast members cannot be triggered reliably. */
     @Test
+    @Tag("full")
     void aCoordinatorOutsideTheMemberListIsNotMissingWhileItsMessagesArrive() {
         MessageTransport transport = new ConnectionManager(vertx).transport();
         GroupView view = new GroupView(VOTERS);

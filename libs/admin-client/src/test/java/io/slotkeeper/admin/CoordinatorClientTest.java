@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -66,6 +67,7 @@ class CoordinatorClientTest {
 
     @Test
     @Timeout(60)
+    @Tag("full")
     void aResponseBodyThatStallsTimesOut() throws IOException {
         URI stalled = serve(exchange -> {
             exchange.sendResponseHeaders(200, 100);

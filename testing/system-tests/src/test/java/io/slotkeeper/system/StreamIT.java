@@ -10,14 +10,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 
 /** Checks that subscribers of the slot map see every version exactly once, however often they reconnect. */
 @OnSharedCluster
-@Tag("quick")
 class StreamIT {
     private static final int PROMOTIONS = 50;
     private static final int FAILOVER_EVERY = 10;

@@ -12,6 +12,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +90,7 @@ class ClusterIdentityTest {
     }
 
     @Test
+    @Tag("full")
     void filesAreReloadedOnceKeyAndCertificateMatch() throws IOException {
         Path renewed = Files.createDirectory(directory.resolve("renewed"));
         ClusterFiles own = new ClusterFiles(agent.authority(), renewed.resolve("own.pem"), renewed.resolve("own.key"));

@@ -8,6 +8,7 @@ import io.slotkeeper.core.raftlog.Maintenance;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An endless script blocks a primary. */
@@ -40,6 +41,7 @@ class BusyPrimaryScenarioTest {
     }
 
     @Test
+    @Tag("full")
     void aFailoverThatDidNotHelpIsNotRepeatedSoonByAnyLeader() {
         FakeAgent second = replaceAfterWriteScript(first);
         cluster.start(first, false);

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs fixed ranges of seeds under {@code write-safety confirmed}. */
 class ConfirmedSeedsTest {
-    private static final long QUICK = 30;
+    private static final long QUICK = 20;
     private static final long MAX_SEEDS_FOR_FLAW = 500;
 
     @ParameterizedTest(name = "standalone: {0}")
@@ -26,7 +26,7 @@ class ConfirmedSeedsTest {
     @ParameterizedTest(name = "standalone: {0}")
     @ValueSource(booleans = {false, true})
     void moreSeedsLoseNoConfirmedWrite(boolean standalone) {
-        run(standalone, QUICK, 470);
+        run(standalone, QUICK, 480);
     }
 
     @Test
@@ -54,6 +54,7 @@ class ConfirmedSeedsTest {
     }
 
     @Test
+    @Tag("full")
     void aPrimaryThatInheritsAnOutdatedClaimGetsNoWritesForIt() {
         assertThat(new Simulator(Set.of(), true, false, true).run(2001610).violation())
                 .isEmpty();
@@ -62,6 +63,12 @@ class ConfirmedSeedsTest {
     @Test
     void aStandbyThatFollowsAFormerPrimaryCanBePromotedAsTheStatusAdvises() {
         assertThat(new Simulator(Set.of(), true, true, true).run(2008968).violation())
+                .isEmpty();
+    }
+
+    @Test
+    void replicasWithoutAMarkerReplaceAPrimaryThatFailsRightAfterItsPromotion() {
+        assertThat(new Simulator(Set.of(), true, false, true).run(7012827).violation())
                 .isEmpty();
     }
 

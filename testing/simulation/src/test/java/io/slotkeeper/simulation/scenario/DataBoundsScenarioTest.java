@@ -10,6 +10,7 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import io.slotkeeper.simulation.cluster.StagedGroups;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ class DataBoundsScenarioTest {
         "CLUSTER, REPLICA_FROZEN",
         "CLUSTER, REPLICA_CUT_OFF"
     })
+    @Tag("full")
     void aStaleReplicaWaitsForThePrimary(Mode mode, Staleness staleness) {
         form(mode);
         breakLink();

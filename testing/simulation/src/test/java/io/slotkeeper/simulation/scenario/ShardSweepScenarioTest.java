@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,6 +44,7 @@ class ShardSweepScenarioTest {
 
     @ParameterizedTest(name = "{0}, lease {1} ms")
     @MethodSource("faults")
+    @Tag("full")
     void aPrimaryIsReplacedAsSoonAsWithoutTheSweep(
             String name, long leaseMillis, BiConsumer<StagedCluster, FakeAgent> fault) {
         List<Long> inTurn = failoverMillis(1, leaseMillis, fault);

@@ -57,6 +57,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -368,6 +369,7 @@ class GoldenFilesTest {
 
     @ParameterizedTest
     @MethodSource("all")
+    @Tag("full")
     void corruptBytesCauseOnlyMalformedEncodingExceptions(Golden golden) {
         Random random = new Random(42);
         byte[] whole = golden.encode().apply(golden.value());

@@ -17,6 +17,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  */
 class RepeatedCutoverTest extends MigrationFixture {
     @Test
+    @Tag("full")
     void noCutoverIsRepeatedOnANodeThatIsPausedForAnotherCutover() {
         checkProperty(60, input -> {
             long seed = input.draw("seed", longs());
