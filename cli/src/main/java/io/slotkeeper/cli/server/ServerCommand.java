@@ -17,8 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -28,7 +26,6 @@ import picocli.CommandLine.Spec;
 abstract class ServerCommand implements Callable<Integer> {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
-    private static final long TRIM_SECONDS = 3;
 
     @Spec
     CommandSpec spec;
@@ -37,7 +34,6 @@ abstract class ServerCommand implements Callable<Integer> {
     StandardOptions standard;
 
     final ProcessLauncher launcher;
-    private long committedBytes;
 
     ServerCommand(ProcessLauncher launcher) {
         this.launcher = launcher;
@@ -76,10 +72,7 @@ abstract class ServerCommand implements Callable<Integer> {
         }
         RunningServer server = starting.await(serverName(), START_TIMEOUT);
         terminal.message(serverName() + " runs; Ctrl-C stops it");
-        committedBytes = Runtime.getRuntime().totalMemory();
-        var _ = Executors.newSingleThreadScheduledExecutor(
-                        Thread.ofPlatform().name("heap-trimmer").daemon().factory())
-                .scheduleWithFixedDelay(this::trimHeap, TRIM_SECONDS, TRIM_SECONDS, TimeUnit.SECONDS);
+        HeapTrimmer.start();
         CompletableFuture.anyOf(signal.received(), server.ended(), server.dismissed(), switched)
                 .join();
         if (signal.isStopped() || switched.isDone()) {
@@ -98,18 +91,6 @@ abstract class ServerCommand implements Callable<Integer> {
                 + (signal.isStopped() ? "" : ", because --cluster-plaintext-file has changed"));
         starting.stop(serverName(), STOP_TIMEOUT).ifPresent(terminal::message);
         return signal.isStopped() ? signal.await().code() : ExitCode.FAILED.code();
-    }
-
-    /**
-     * Keeps the heap near the size of its live data. The serial collector grows the old generation to its limit before it collects that
-     * generation for the first time, so a process would hold ten times the memory that it needs. A full collection sizes the heap by
-     * {@code MinHeapFreeRatio}, so the heap grows again only when that reserve is used up.
-     */
-    private void trimHeap() {
-        if (Runtime.getRuntime().totalMemory() > committedBytes) {
-            System.gc();
-            committedBytes = Runtime.getRuntime().totalMemory();
-        }
     }
 
     /** Checks that no two listeners have the same port. Port 0 never conflicts: it disables the listener or selects a free port. */

@@ -1,19 +1,13 @@
 package io.slotkeeper.coordinator.consensus;
 
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
@@ -21,27 +15,19 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Reads and changes the members of the Raft group and their roles, through the server of this process. Each change of the voters adds or
+ * Reads and changes the members of the Raft group, through the server of this process. Each change of the voters adds or
  * removes one coordinator through a committed configuration entry. Thread-safe.
  */
 final class GroupMembers {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupMembers.class);
-    private static final long TRANSFER_ATTEMPT_MILLIS = 500;
-    private static final long TRANSFER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    /** A follower that has not responded for this long is not chosen as the successor. */
-    private static final long MAX_SILENCE_MILLIS = 1_000;
 
     private final RaftServer server;
     private final RaftGroupId group;
     private final Voter self;
+    private final LeaderRole leader;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
     private final AtomicBoolean changing = new AtomicBoolean();
@@ -55,6 +41,7 @@ final class GroupMembers {
         this.server = server;
         this.group = group;
         this.self = self;
+        this.leader = new LeaderRole(server, this::division);
     }
 
     /**
@@ -79,6 +66,10 @@ final class GroupMembers {
         } catch (IOException e) {
             throw failed("cannot read the Raft configuration", e);
         }
+    }
+
+    LeaderRole leader() {
+        return leader;
     }
 
     RaftPeerId selfId() {
@@ -162,8 +153,8 @@ final class GroupMembers {
     }
 
     private void leaveToNextLeader(String reason) {
-        if (transferLeadership(_ -> true).isEmpty()) {
-            stepDown();
+        if (leader.transferLeadership(_ -> true).isEmpty()) {
+            leader.stepDown();
         }
         throw new IllegalStateException(reason);
     }
@@ -177,9 +168,7 @@ final class GroupMembers {
      */
     private void requireNoStaleFollower(String id) {
         RaftConfiguration known = division().getRaftConf();
-        if (followers()
-                .map(GroupMembers::nameOf)
-                .anyMatch(name -> idOf(name).equals(id) && known.getPeer(name) == null)) {
+        if (leader.followerNames().anyMatch(name -> idOf(name).equals(id) && known.getPeer(name) == null)) {
             leaveToNextLeader(
                     "an election interrupted the last change of the group, so the next leader has to complete it");
         }
@@ -216,99 +205,5 @@ final class GroupMembers {
 
     private static IllegalStateException failed(String action, Exception cause) {
         return new IllegalStateException(action + ": " + cause.getMessage(), cause);
-    }
-
-    // --- leadership ----------------------------------------------------------------------------------------------
-
-    /** Returns whether this leader and the followers that responded recently form a quorum. */
-    boolean hasQuorum() {
-        List<ServerRpcProto> followers = followers().toList();
-        long responding =
-                1 + followers.stream().filter(GroupMembers::isResponding).count();
-        return 2 * responding > 1 + followers.size();
-    }
-
-    /** Returns the eligible follower that responded most recently. Returns empty if none responds, or if this server is not the leader. */
-    Optional<RaftPeerId> respondingFollower(Predicate<String> eligible) {
-        return followers()
-                .filter(follower -> isResponding(follower) && eligible.test(idOf(nameOf(follower))))
-                .min(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
-                .map(GroupMembers::nameOf);
-    }
-
-    private Stream<ServerRpcProto> followers() {
-        return division().getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream();
-    }
-
-    private static RaftPeerId nameOf(ServerRpcProto follower) {
-        return RaftPeerId.valueOf(follower.getId().getId());
-    }
-
-    private static boolean isResponding(ServerRpcProto follower) {
-        return follower.getLastRpcElapsedTimeMs() < MAX_SILENCE_MILLIS;
-    }
-
-    /** Steps down without a successor. Ratis itself checks for a quorum only when it is idle. */
-    void stepDown() {
-        try {
-            // Ratis reports the completion through notifyNotLeader.
-            var _ = server.transferLeadershipAsync(transferRequest(null));
-        } catch (IOException e) {
-            LOG.warn("{} could not step down as leader.", server.getId(), e);
-        }
-    }
-
-    /**
-     * Transfers the leadership to a responding follower, so that a planned stop does not cost an election timeout. The successor must have the
-     * whole log. An attempt therefore fails if a record is committed in the meantime, and is then retried. Blocks.
-     *
-     * @return the new leader; empty if this server is not the leader, no follower is eligible, or the transfer times out
-     */
-    Optional<String> transferLeadership(Predicate<String> eligible) {
-        long deadline = System.nanoTime() + TRANSFER_TIMEOUT_NANOS;
-        try {
-            if (respondingFollower(eligible).isEmpty()) {
-                return Optional.empty();
-            }
-            Optional<String> next = Optional.empty();
-            while (next.isEmpty() && System.nanoTime() - deadline < 0) {
-                Optional<RaftPeerId> target = respondingFollower(eligible);
-                next = (target.isPresent() && attempt(target.get()) ? target : otherLeader()).map(GroupMembers::idOf);
-                if (next.isEmpty()) {
-                    // Poll, because there is no notification when the successor has caught up or has been elected.
-                    LockSupport.parkNanos(PAUSE_NANOS);
-                }
-            }
-            next.ifPresent(id -> LOG.info("{} transferred the leadership to {}.", server.getId(), id));
-            return next;
-        } catch (IOException | IllegalStateException e) {
-            LOG.warn(
-                    "{} could not transfer the leadership; the other coordinators will elect a leader.",
-                    server.getId(),
-                    e);
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * Returns the current leader if it is another server. On a busy machine, an election can finish after the attempt
-     * that triggered it, and a server other than the chosen one may win.
-     */
-    private Optional<RaftPeerId> otherLeader() {
-        return Optional.ofNullable(division().getInfo().getLeaderId()).filter(leader -> !leader.equals(server.getId()));
-    }
-
-    private boolean attempt(RaftPeerId target) throws IOException {
-        RaftClientReply reply = server.transferLeadership(transferRequest(target));
-        if (!reply.isSuccess()) {
-            LOG.debug("The leadership transfer to {} failed", target, reply.getException());
-        }
-        return reply.isSuccess();
-    }
-
-    /** Builds a transfer request. A null target means stepping down without a successor. */
-    private TransferLeadershipRequest transferRequest(RaftPeerId target) {
-        return new TransferLeadershipRequest(
-                client, server.getId(), group, calls.incrementAndGet(), target, TRANSFER_ATTEMPT_MILLIS);
     }
 }

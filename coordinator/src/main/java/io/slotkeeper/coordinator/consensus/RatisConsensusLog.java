@@ -260,17 +260,17 @@ public final class RatisConsensusLog implements ConsensusLog {
 
     @Override
     public boolean isFollowerResponding(String id) {
-        return members.respondingFollower(id::equals).isPresent();
+        return members.leader().respondingFollower(id::equals).isPresent();
     }
 
     @Override
     public Optional<String> transferLeadership() {
-        return members.transferLeadership(_ -> true);
+        return members.leader().transferLeadership(_ -> true);
     }
 
     @Override
     public Optional<String> transferLeadershipTo(String id) {
-        return members.transferLeadership(id::equals);
+        return members.leader().transferLeadership(id::equals);
     }
 
     @Override
@@ -300,12 +300,12 @@ public final class RatisConsensusLog implements ConsensusLog {
 
     @Override
     public boolean isIsolated() {
-        return machine.leading() && !members.hasQuorum();
+        return machine.leading() && !members.leader().hasQuorum();
     }
 
     @Override
     public void stepDown() {
-        members.stepDown();
+        members.leader().stepDown();
     }
 
     @Override
