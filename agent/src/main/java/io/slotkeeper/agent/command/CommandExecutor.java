@@ -47,7 +47,6 @@ public final class CommandExecutor {
 
     /** Frequent commands that change nothing on the node, or log their own changes. */
     private static final Set<CommandType> UNLOGGED = Set.of(
-            CommandType.REPORT,
             CommandType.INHERIT,
             CommandType.HOLD_TIMER,
             CommandType.SETTLE_LOST_WRITES,
@@ -207,9 +206,9 @@ public final class CommandExecutor {
 
     private void recordOutcome(GuardedCommand command, Outcome outcome, long micros) {
         metrics.recordCommand(command.command().type(), outcome.result(), micros);
-        if (command.command().type() == CommandType.LOOK) {
-            // The leader repeats a probe for as long as a node is lost.
-            LOG.debug("A probe of another node has ended ({}): {}", outcome.result(), outcome.text());
+        if (command.command().type() == CommandType.LOOK || command.command().type() == CommandType.REPORT) {
+            // The leader repeats these for as long as a node is lost or hung.
+            LOG.debug("Command {} has ended ({}): {}", command.command().type(), outcome.result(), outcome.text());
         } else if (outcome.result() != Result.DONE) {
             LOG.info("Command {} did not succeed ({}): {}", command.command().type(), outcome.result(), outcome.text());
         } else if (!UNLOGGED.contains(command.command().type())) {
