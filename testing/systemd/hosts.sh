@@ -45,7 +45,7 @@ create_host() {
   chroot "$home/root" sh -ec "
     rm -rf /etc/systemd/system/* /etc/rc?.d/* /usr/sbin/policy-rc.d /var/lib/redis/* /var/log/redis/* /var/log/journal/*
     rm -rf /etc/dpkg/dpkg.cfg.d/* /etc/apt/apt.conf.d/* /etc/apt/sources.list /etc/apt/sources.list.d/* /var/lib/apt/lists/*
-    rm -f /etc/fstab /etc/machine-id /etc/hosts /etc/resolv.conf
+    rm -f /etc/fstab /etc/machine-id /etc/hosts /etc/resolv.conf /var/lib/man-db/auto-update
     mkdir -p /var/log/journal
     echo 'APT::Get::Assume-Yes \"true\";' >/etc/apt/apt.conf.d/yes
     echo $(tr -d - </proc/sys/kernel/random/uuid) >/etc/machine-id

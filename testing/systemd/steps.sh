@@ -208,8 +208,8 @@ END
 step_reboot_each() {
   local host
   for host in "${nodes[@]}"; do
-    # The next step needs servers that have started without a title.
-    write_on "$host" -a /etc/redis/redis.conf <<<'set-proc-title no'
+    # The next step needs servers without a title. A stopped server is killed only if it has I/O threads.
+    write_on "$host" -a /etc/redis/redis.conf <<<$'set-proc-title no\nio-threads 2'
     reboot_hosts "$host"
     settle
     await 30 address_leads_to_primary
