@@ -2,6 +2,7 @@ package io.slotkeeper.k8s.reconcile;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.api.RuntimeDirectives;
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
  * case                                    action
  * the directive can change at runtime     set on all nodes as a managed setting, then written to the
  *                                         file; no pod is replaced
+ * such a directive was removed            its default is a managed setting until all pods are ready,
+ *                                         because a starting pod may have read the old file
  * the directive needs a restart           written to the file and included in the template hash,
  *                                         so the pods are replaced
  * the coordinators refuse or are down     nothing changes, neither for running pods nor for new ones
@@ -39,6 +42,7 @@ final class RedisConfigUpdater {
 
     private final RedisClusterSpec spec;
     private final boolean formed;
+    private final boolean allPodsReady;
     private final Optional<CoordinatorApi> coordinators;
     private final SortedMap<String, String> written;
     private final SortedMap<String, String> hashed;
@@ -71,8 +75,15 @@ final class RedisConfigUpdater {
             Optional<CoordinatorApi> coordinators,
             Optional<ConfigMap> file,
             List<StatefulSet> sets,
+            List<Pod> pods,
             Optional<SortedMap<String, String>> recorded) {
         this.spec = spec;
+        this.allPodsReady = !sets.isEmpty()
+                && sets.stream()
+                        .allMatch(set -> LivePods.selected(set, pods)
+                                        .filter(LivePods::isAvailable)
+                                        .count()
+                                >= set.getSpec().getReplicas());
         this.formed = formed || recorded.isPresent();
         this.coordinators = coordinators;
         List<HasMetadata> annotated =
@@ -102,7 +113,8 @@ final class RedisConfigUpdater {
                 put(hashed, name, argument);
             } else if (formed && limits.mustDefer(name, written.get(name), argument)) {
                 waitsForMemory = true;
-            } else if (!Objects.equals(argument, written.get(name)) || pending.contains(name)) {
+            } else if (!Objects.equals(argument, written.get(name))
+                    || (pending.contains(name) && (argument != null || allPodsReady))) {
                 change(name, argument);
                 blocksRoll |= !Objects.equals(argument, written.get(name)) && limits.endangersNewPods(name);
             }
@@ -125,7 +137,7 @@ final class RedisConfigUpdater {
             put(hashed, name, argument);
         }
         put(written, name, argument);
-        if (outcome == Outcome.NOT_FORMED_YET) {
+        if (outcome == Outcome.NOT_FORMED_YET || (outcome == Outcome.DECLARED && argument == null && !allPodsReady)) {
             pending.add(name);
         } else {
             pending.remove(name);
@@ -151,7 +163,7 @@ final class RedisConfigUpdater {
         }
         try {
             value.ifPresent(text -> coordinators.get().declareSetting(name, text));
-            if (removed || value.isEmpty()) {
+            if ((removed && allPodsReady) || value.isEmpty()) {
                 coordinators.get().resetSetting(name);
             }
             if (value.isEmpty()) {

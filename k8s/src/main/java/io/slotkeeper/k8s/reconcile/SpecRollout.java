@@ -136,6 +136,7 @@ final class SpecRollout {
                 coordinators,
                 applier.resource(ConfigMap.class, names.namespace(), names.nodes()),
                 redisSets,
+                redisPods,
                 kept.directives());
         Directives directives = names.hasNodes() ? settings.apply(memory) : Directives.of(spec);
         CoordinatorScaling group =

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param written the directives in the file that a starting pod reads
  * @param hashed the directives that go into the pod template hash; they lack the changes that were applied at runtime,
  *     so that those changes restart no pod
- * @param pending the names of directives that changed before the cluster was formed, and that running servers may
+ * @param pending the names of directives that changed before the cluster was formed or were removed, and that running servers may
  *     not have yet
  */
 public record Directives(

@@ -42,6 +42,24 @@ class RedisConfigUpdaterTest extends ReconcilerFixture {
         assertThat(status("UpdateBlocked")).isEqualTo("False AsExpected");
     }
 
+    /** The pod may have started with the old file, and would keep the value if the setting were no longer managed. */
+    @Test
+    void aRemovedSettingStaysManagedWhileAPodIsNotReady() {
+        applySpec("redis: {config: {maxclients: 777}}");
+        settle();
+        pods.makeNeverReady("demo-shard-1-1");
+        recreate("demo-shard-1-1");
+        applySpec("{}");
+        reconcileUntil(() -> !file().contains("maxclients"));
+        reconcileOnce();
+        assertThat(coordinators.settingRequests()).containsExactly("maxclients=10000");
+
+        pods.repairPod("demo-shard-1-1");
+        recreate("demo-shard-1-1");
+        settle();
+        assertThat(coordinators.settings()).isEmpty();
+    }
+
     @Test
     void startupDirectivesReplaceEachPodOnce() {
         applySpec("{}");
@@ -187,6 +205,13 @@ class RedisConfigUpdaterTest extends ReconcilerFixture {
             set.getMetadata().getAnnotations().remove("slotkeeper.io/counted-directives");
             api.client().resource(set).update();
         });
+    }
+
+    private void recreate(String name) {
+        redisPods().stream()
+                .filter(pod -> LivePods.name(pod).equals(name))
+                .forEach(pod -> api.client().resource(pod).delete());
+        pods.run();
     }
 
     private void reconcileUntil(BooleanSupplier done) {
