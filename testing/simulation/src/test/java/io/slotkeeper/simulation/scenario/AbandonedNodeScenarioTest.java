@@ -11,12 +11,14 @@ import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A host is replaced: an agent with the same name reports a new node at another address. The former node is left
  * without an agent.
  */
+@Tag("full")
 class AbandonedNodeScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(1, 2, true);
     private final FakeAgent primary = cluster.primaryOf("s1");

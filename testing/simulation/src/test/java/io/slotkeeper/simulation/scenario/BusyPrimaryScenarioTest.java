@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An endless script blocks a primary. */
+@Tag("full")
 class BusyPrimaryScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(1, 2);
     private final FakeAgent first = cluster.primaryOf("s1");
@@ -41,7 +42,6 @@ class BusyPrimaryScenarioTest {
     }
 
     @Test
-    @Tag("full")
     void aFailoverThatDidNotHelpIsNotRepeatedSoonByAnyLeader() {
         FakeAgent second = replaceAfterWriteScript(first);
         cluster.start(first, false);

@@ -12,21 +12,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs fixed ranges of seeds under {@code write-safety confirmed}. */
+@Tag("full")
 class ConfirmedSeedsTest {
-    private static final long QUICK = 20;
+
     private static final long MAX_SEEDS_FOR_FLAW = 500;
 
     @ParameterizedTest(name = "standalone: {0}")
     @ValueSource(booleans = {false, true})
-    void firstSeedsLoseNoConfirmedWrite(boolean standalone) {
-        run(standalone, 0, QUICK);
-    }
-
-    @Tag("full")
-    @ParameterizedTest(name = "standalone: {0}")
-    @ValueSource(booleans = {false, true})
-    void moreSeedsLoseNoConfirmedWrite(boolean standalone) {
-        run(standalone, QUICK, 480);
+    void seedsLoseNoConfirmedWrite(boolean standalone) {
+        run(standalone, 0, 500);
     }
 
     @Test
@@ -54,7 +48,6 @@ class ConfirmedSeedsTest {
     }
 
     @Test
-    @Tag("full")
     void aPrimaryThatInheritsAnOutdatedClaimGetsNoWritesForIt() {
         assertThat(new Simulator(Set.of(), true, false, true).run(2001610).violation())
                 .isEmpty();
@@ -78,7 +71,6 @@ class ConfirmedSeedsTest {
     }
 
     @Test
-    @Tag("full")
     void seedsDetectTheSubtlerFlaws() {
         assertDetected(Flaw.MIN_ACKS_RAISED_AT_ONCE);
         assertDetected(Flaw.FOREIGN_REPLICA_IGNORED);

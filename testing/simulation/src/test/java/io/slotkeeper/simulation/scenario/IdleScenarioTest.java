@@ -7,6 +7,7 @@ import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The leader and the agents do less work while the cluster is idle. A fault in an idle cluster is still handled almost
  * as fast as any other.
  */
+@Tag("full")
 class IdleScenarioTest {
     private static final long IDLE_MILLIS = 40_000;
 

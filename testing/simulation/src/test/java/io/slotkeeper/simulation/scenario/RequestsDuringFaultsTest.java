@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>The system property {@code slotkeeper.troubles} sets how many combinations are tested.
  */
+@Tag("full")
 class RequestsDuringFaultsTest {
     private static final int SAMPLE = Integer.getInteger("slotkeeper.troubles", 30);
 

@@ -27,11 +27,13 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests both policies for a shard whose nodes are all down. */
+@Tag("full")
 class ShardLossScenarioTest {
     private static final long REASSIGN_AFTER_MILLIS = 10_000;
 

@@ -19,8 +19,10 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class LargeClusterTest {
     private static final int SHARDS_PER_TICK = DetectionSettings.defaults().shardsPerTick();
 

@@ -17,12 +17,14 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that no key is lost and no slot stays open when a migration is aborted, loses a shard, or overlaps with a
  * manual migration.
  */
+@Tag("full")
 class InterruptedMigrationTest extends MigrationFixture {
     @Test
     void anAbortLeavesNoSlotOpen() {

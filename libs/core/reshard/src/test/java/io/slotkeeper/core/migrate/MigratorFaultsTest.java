@@ -19,9 +19,11 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that no key is lost when primaries, leaders or commands fail during a slot migration. */
+@Tag("full")
 class MigratorFaultsTest extends MigrationFixture {
     /** A node drops its IMPORTING states when it forgets the source. */
     @Test
