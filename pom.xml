@@ -82,8 +82,6 @@
     <!-- Most tests finish before the optimising JIT compiler pays off. Modules with CPU-heavy tests override this
          property. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=128m</tests.compiler>
-    <!-- With its default inlining limits, the optimising compiler uses two fifths of those tests' CPU time. -->
-    <tests.optimising-compiler>-XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5</tests.optimising-compiler>
     <tests.stacks/>
     <!-- Tests block in CompletableFuture.runAsync. On two cores, all such tasks and the responses of HttpClient would
          share one thread. -->

@@ -16,7 +16,8 @@
     <layer.shared>io.slotkeeper:slotkeeper-testkit</layer.shared>
     <layer.transitive>io.slotkeeper:slotkeeper-local-cluster</layer.transitive>
     <layer.may-use>io.slotkeeper:slotkeeper-bus:*:pom:test</layer.may-use>
-    <tests.compiler>${tests.optimising-compiler}</tests.compiler>
+    <!-- With its default inlining limits, the optimising compiler uses two fifths of the tests' CPU time. -->
+    <tests.compiler>-XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5</tests.compiler>
   </properties>
 
   <dependencies>

@@ -59,8 +59,9 @@ class ConfirmedSeedsTest {
                 .isEmpty();
     }
 
+    /** {@link ShortLivedPrimaryScenarioTest} stages the fault that this seed has found. */
     @Test
-    void replicasWithoutAMarkerReplaceAPrimaryThatFailsRightAfterItsPromotion() {
+    void seed7012827ViolatesNothing() {
         assertThat(new Simulator(Set.of(), true, false, true).run(7012827).violation())
                 .isEmpty();
     }
