@@ -24,14 +24,17 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -136,6 +139,28 @@ class LeaseTimerIT {
 
         assertThat(List.of(replies.readLine(), replies.readLine())).containsOnly("+OK");
         assertThat(primary.command("SET", "key", "2")).isEqualTo("OK");
+    }
+
+    /** Renewing the guard takes several round trips, so the slowest command comes at each of them in turn. */
+    @Test
+    @EnabledIfSystemProperty(
+            named = "slotkeeper.idle-machine",
+            matches = "true",
+            disabledReason = "other tests would stall the agent; set -Dslotkeeper.idle-machine=true")
+    void aSlowCommandOnABusyServerGetsItsReply() throws IOException {
+        awaitStallGuard();
+        BufferedReader replies = send("PING");
+
+        for (int shorter = 4; shorter < 12; shorter++) {
+            for (int i = 0; i <= shorter; i++) {
+                String command = "DEBUG SLEEP " + (i < shorter ? 0.04 : 0.65) + "\r\n";
+                sockets.getFirst().getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
+                assertThat(replies.readLine()).as("after %d commands", i).startsWith("+");
+                // The next command must arrive while this one runs, or the server would be idle between them.
+                LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+            }
+        }
+        assertThat(replies.readLine()).isEqualTo("+OK");
     }
 
     @Test

@@ -110,7 +110,8 @@ public final class StallGuard {
             key = TimerRequests.keyOf(slot);
         }
         Timers next = new Timers(Math.max(lease.get(), sockets.isEncrypted() ? MIN_TLS_MILLIS : MIN_MILLIS));
-        long timeout = vertx.setTimer(
+        // A busy server may get the guard only after the first check, and then run a slow command.
+        long timeout = vertx.setPeriodic(
                 next.millis / 6, unanswered -> onSilence(primary.get().runId(), next));
         next.arm().onComplete(result -> {
             vertx.cancelTimer(timeout);
@@ -130,6 +131,7 @@ public final class StallGuard {
     private void onSilence(String runId, Timers next) {
         node.process().isStopped(runId).onSuccess(stopped -> {
             if (!stopped) {
+                next.addressCached |= armed.filter(timers -> !timers.closed).isPresent();
                 armed.ifPresent(Timers::cancel);
                 next.cancel();
             }
@@ -176,6 +178,12 @@ public final class StallGuard {
         private boolean closed;
         private boolean singleThreaded;
 
+        /**
+         * Whether an earlier guard may have run since the connection was opened. The server has then cached the
+         * connection's address, and would miss a reset.
+         */
+        private boolean addressCached;
+
         Timers(long millis) {
             this.millis = millis;
         }
@@ -210,6 +218,10 @@ public final class StallGuard {
          * does not block there, so that the server discards the transaction in both cases.
          */
         private Future<?> armGuard(Pipeline guard) {
+            if (addressCached) {
+                close();
+                return Future.failedFuture("a slow command has interrupted the renewal");
+            }
             List<RedisRequest> timer = new ArrayList<>(List.of(TimerRequests.delay(key, millis)));
             timer.addAll(STOP_IF_RESET);
             timer.addAll(List.of(
