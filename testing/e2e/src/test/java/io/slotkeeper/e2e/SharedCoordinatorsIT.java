@@ -80,16 +80,20 @@ class SharedCoordinatorsIT extends KubernetesTest {
         List<Cluster> groups = IntStream.range(0, count)
                 .mapToObj(i -> new Cluster(namespace, "g" + i, true))
                 .toList();
+        List<Cluster> crashing = groups.subList(0, CRASHES);
+        Cluster other = groups.get(CRASHES);
+        // Small requests let all groups fit on the nodes. The group under load must keep its CPU while the others
+        // restart.
+        String small = "redis: {resources: {requests: {cpu: 30m}}}";
+        String large = "redis: {resources: {requests: {cpu: 400m}}}, agent: {resources: {requests: {cpu: 400m}}}";
         // JVMs that all start at once would starve each other on a test machine.
         for (int first = 0; first < count; first += 3) {
             List<Cluster> batch = groups.subList(first, Math.min(count, first + 3));
-            batch.forEach(group ->
-                    group.apply("coordinators: {shared: platform}, redis: {resources: {requests: {cpu: 30m}}}"));
+            batch.forEach(
+                    group -> group.apply("coordinators: {shared: platform}, " + (group.equals(other) ? large : small)));
             batch.forEach(Cluster::awaitSettled);
         }
         Map<Cluster, String> primaries = groups.stream().collect(Collectors.toMap(group -> group, Cluster::primary));
-        List<Cluster> crashing = groups.subList(0, CRASHES);
-        Cluster other = groups.get(CRASHES);
 
         try (Load load = new ClientPod(other).load()) {
             long at = Instant.now().getEpochSecond() + 10;

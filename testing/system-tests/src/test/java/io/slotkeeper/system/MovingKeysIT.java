@@ -175,6 +175,8 @@ class MovingKeysIT {
     @Test
     void keysWithVeryLongNamesMove() {
         SystemOptions options = SystemOptions.of("long-names", 2, 1)
+                // Without TLS, a stall of 0.6 s during one of the scripts would disconnect the test.
+                .withCoordinatorFlags("--lease=2s")
                 .withSeparateAgents()
                 .withSecurity(Security.password(Security.PASSWORD));
         try (SystemCluster cluster = SystemCluster.start(options)) {
