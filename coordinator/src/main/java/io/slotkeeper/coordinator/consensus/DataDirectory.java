@@ -299,7 +299,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /**
      * Returns the voters that Ratis connects to before it has read the configuration from the log. The list is empty
-     * while this coordinator is not a voter.
+     * while this coordinator is not a voter, or was added and has not recorded the voters yet.
      *
      * <p>A founding member's address is the one that it reports, or else the one in {@code --peers}. The recorded
      * addresses may be outdated, because a whole group can be restarted at new addresses.
@@ -315,6 +315,9 @@ public final class DataDirectory implements AutoCloseable {
                         .map(peer -> new Voter(peer.getKey(), peer.getValue()))
                         .toList()
                 : manifest.voters();
+        if (last.stream().noneMatch(voter -> voter.name().equals(manifest.name()))) {
+            return List.of();
+        }
         return last.stream()
                 .map(voter -> new Voter(voter.name(), addresses.getOrDefault(voter.name(), voter.address())))
                 .toList();

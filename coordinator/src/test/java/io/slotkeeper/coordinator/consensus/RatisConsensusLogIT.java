@@ -283,6 +283,28 @@ class RatisConsensusLogIT {
         }
     }
 
+    /** A crash can come between the two writes of the manifest, or before the configuration entry has arrived. */
+    @Test
+    void anAddedMemberStartsAgainBeforeItHasRecordedTheVoters() throws Exception {
+        try (LogGroup group = new LogGroup(directory, 1, ConsensusTuning.DEFAULT)) {
+            RatisConsensusLog first = group.start("c1");
+            group.awaitLeader();
+            RatisConsensusLog added = group.startAt("c2", "127.0.0.1:" + FreePorts.reserve());
+            first.addVoter(added.self());
+            added.markJoined();
+            group.stop("c2");
+            Path root = group.options("c2").dataDir();
+            GroupManifest.of(group.options("c2"), "test", added.self().name(), GroupManifest.State.SETTLED)
+                    .write(root);
+
+            group.start("c2");
+
+            LogGroup.commit(group.running.get(group.awaitLeader()), 5);
+            await().untilAsserted(
+                            () -> assertThat(GroupManifest.read(root).voters()).contains(added.self()));
+        }
+    }
+
     @Test
     void proposalsHaveAnUnknownOutcomeWhenTheQuorumIsLost() throws Exception {
         try (LogGroup group = new LogGroup(directory, 3, LogGroup.tuning(1_000, 1_000)).startAll()) {
