@@ -268,6 +268,8 @@ class AgentIT {
                 harness.redis.server(1).kill9();
                 Awaitility.await().until(() -> probe.info("connected_slaves").equals("0"));
                 probe.command("CONFIG", "SET", "maxmemory", "1");
+                // A switchover leaves its pause in place if gossip does not demote the former primary.
+                harness.expectDone(0, new AgentCommand.PauseWrites(60_000));
                 CommandReply yielded = harness.expectDone(0, new AgentCommand.Yield());
                 probe.command("CONFIG", "SET", "maxmemory", "0");
 

@@ -95,13 +95,14 @@ final class WriteFence {
 
     /**
      * Runs writes regardless of {@code min-replicas-to-write}, and returns their replies. Only for a node without
-     * slots, which has no other writers.
+     * slots, which has no other writers. Ends a write pause, which would block the agent's probes behind the writes.
      */
     Future<List<NodeReply>> bypass(List<RedisRequest> writes) {
-        List<RedisRequest> requests = new ArrayList<>(List.of(set("0")));
+        List<RedisRequest> requests = new ArrayList<>(List.of(RedisRequest.UNPAUSE, set("0")));
+        int first = requests.size();
         requests.addAll(writes);
         requests.add(set(nodeGuard.isFenced() ? settings.fencedValue() : settings.unfencedValue()));
-        return node.runAndRefresh(requests).map(replies -> replies.subList(1, 1 + writes.size()));
+        return node.runAndRefresh(requests).map(replies -> replies.subList(first, first + writes.size()));
     }
 
     private static RedisRequest set(String value) {
