@@ -18,7 +18,8 @@ class BackupStormIT {
             storm.fill("many", KEYS_IN_A_SLOT);
             storm.runRounds(round -> {
                 Path backups = storm.cluster().scratch().resolve("backups");
-                run(storm, round, "backup", "--to=" + backups, "--keep=1", "--throttle=5M");
+                // Most keys migrate at once, so their copies can double the size of one backup but not of the next.
+                run(storm, round, "backup", "--to=" + backups, "--keep=1", "--max-drop=100", "--throttle=5M");
                 storm.empty();
                 run(storm, round, "restore", backups.toString());
                 storm.assertAllKeysIntact();
