@@ -7,6 +7,7 @@ import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
 import io.slotkeeper.core.protocol.SlotCommand;
@@ -38,6 +39,27 @@ class TopologyAnomaliesIT {
 
     static Stream<RedisBinary> binaries() {
         return AgentIT.binaries();
+    }
+
+    /** With TLS, Redis 7.0 exits if it reads a {@code MEET} whose sender has closed the connection. */
+    @Test
+    void aJoiningNodeKeepsItsHandshakeWithAStalledPeer() {
+        try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2);
+                RedisProbe joining = new RedisProbe(harness.redis.server(0).address())) {
+            harness.awaitState(0, state -> true);
+            harness.awaitState(1, state -> true);
+            harness.expectDone(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
+            AgentCommand.Meet meet = new AgentCommand.Meet(List.of(harness.endpoint(1)));
+            harness.redis.server(1).sigstop();
+
+            harness.expectDone(0, meet);
+
+            Awaitility.await()
+                    .during(Duration.ofMillis(1500))
+                    .until(() -> joining.command("CLUSTER", "NODES").toString().contains("handshake"));
+            harness.redis.server(1).sigcont();
+            harness.awaitState(1, state -> state.knownNodes() == 2);
+        }
     }
 
     @ParameterizedTest

@@ -73,8 +73,12 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
             cluster.awaitHealthy(START);
             return cluster;
         } catch (RuntimeException | AssertionError e) {
+            try (cluster) {
+                cluster.keepNodeLogs();
+            } catch (IOException missing) {
+                e.addSuppressed(missing);
+            }
             LogTails.print(cluster.logs);
-            cluster.close();
             throw e;
         }
     }

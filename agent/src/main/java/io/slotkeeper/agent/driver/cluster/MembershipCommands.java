@@ -146,7 +146,11 @@ final class MembershipCommands {
         if (isNewOwner()) {
             vertx.setTimer(HANDSHAKES_MILLIS, timerId -> repeat(requests, validity));
         }
-        return (isJoining() ? rejoinDelay.run(requests) : node.run(requests)).map(Outcome::ofReplies);
+        Future<List<NodeReply>> sent = rejoinDelay.meet(requests);
+        if (isJoining()) {
+            rejoinDelay.shorten();
+        }
+        return sent.map(Outcome::ofReplies);
     }
 
     /**
@@ -155,7 +159,7 @@ final class MembershipCommands {
      */
     private void repeat(List<RedisRequest> requests, Validity validity) {
         if (validity.refusal().isEmpty() && isNewOwner()) {
-            node.run(requests);
+            rejoinDelay.meet(requests);
         }
     }
 

@@ -1,13 +1,12 @@
 package io.slotkeeper.agent.driver.cluster;
 
-import io.slotkeeper.agent.copy.SlotRequests;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.RedisRequest;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,71 +25,82 @@ import java.util.Optional;
  *
  * <p>A new primary that stalls for half a second during this time may be flagged as failed for two regular node
  * timeouts. That flag causes no failover.
+ *
+ * <p>The timeout stays regular during handshakes, which would otherwise be abandoned after a second. With TLS, a peer
+ * that reads such a {@code MEET} late fails an assertion and exits (Redis 7.0; fixed by redis/redis#14055).
  */
 final class RejoinDelayShortener {
     /** The shortest rejoin delay that Redis uses. */
     private static final String SHORT_TIMEOUT_MILLIS = "500";
 
     private static final long MAX_WAIT_NANOS = 2_500_000_000L;
-    private static final long POLL_MILLIS = 20;
+    private static final long POLL_MILLIS = 50;
 
     private final Vertx vertx;
     private final NodeWatch node;
-    /** Whether the node timeout is currently shortened, in which case it must not be saved as the value to restore. */
-    private boolean shortened;
+    private boolean waiting;
+    private boolean lowered;
+    /** The number of calls of {@link #meet}. A probe does not show the handshakes that began after it. */
+    private long meetings;
 
     RejoinDelayShortener(Vertx vertx, NodeWatch node) {
         this.vertx = vertx;
         this.node = node;
     }
 
-    /**
-     * Runs the requests with a shortened node timeout and returns their replies. The node accepts writes shortly
-     * afterwards.
-     */
-    Future<List<NodeReply>> run(List<RedisRequest> requests) {
-        if (shortened) {
-            return node.run(requests);
-        }
-        shortened = true;
-        List<RedisRequest> all = new ArrayList<>();
-        all.add(RedisRequest.configGet(NodeSettings.NODE_TIMEOUT));
-        all.add(RedisRequest.configSet(NodeSettings.NODE_TIMEOUT, SHORT_TIMEOUT_MILLIS));
-        all.addAll(requests);
-        return node.run(all).onFailure(lost -> shortened = false).map(replies -> {
-            shortened = !replies.get(0).isError();
-            if (shortened) {
-                restoreOnceWritable(replies.get(0).element(1).text());
-            }
-            return replies.subList(2, replies.size());
-        });
+    /** Runs {@code CLUSTER MEET} requests with the regular node timeout. */
+    Future<List<NodeReply>> meet(List<RedisRequest> requests) {
+        meetings++;
+        setLowered(false);
+        return node.run(requests);
     }
 
-    /** Shortens the delay for a node that has just become a primary after being in a minority. */
+    /** Shortens the delay for a primary that has been in a minority. The node accepts writes shortly afterwards. */
     void shorten() {
-        if (!shortened) {
-            run(List.of());
+        if (waiting) {
+            return;
         }
-    }
-
-    private void restoreOnceWritable(String regularTimeout) {
-        node.settings().nodeTimeout(Optional.of(regularTimeout));
-        awaitWritable(System.nanoTime())
-                .transform(
-                        waited -> node.run(List.of(RedisRequest.configSet(NodeSettings.NODE_TIMEOUT, regularTimeout))))
+        waiting = true;
+        node.run(RedisRequest.configGet(NodeSettings.NODE_TIMEOUT))
+                .compose(regular -> {
+                    if (regular.isError()) {
+                        return Future.succeededFuture();
+                    }
+                    node.settings().nodeTimeout(Optional.of(regular.element(1).text()));
+                    return awaitWritable(System.nanoTime());
+                })
+                .eventually(() -> setLowered(false))
                 .onComplete(restored -> {
-                    shortened = false;
+                    waiting = false;
                     node.settings().nodeTimeout(Optional.empty());
                 });
     }
 
     private Future<Void> awaitWritable(long since) {
-        return node.run(SlotRequests.CLUSTER_INFO).compose(info -> {
-            boolean writable =
-                    !info.isError() && info.info().text("cluster_state").equals("ok");
-            return writable || System.nanoTime() - since > MAX_WAIT_NANOS
-                    ? node.refresh()
-                    : vertx.timer(POLL_MILLIS).compose(tick -> awaitWritable(since));
+        long meetingsBefore = meetings;
+        return node.refresh().compose(read -> {
+            if (node.is(ReportedNodeState::clusterOk) || System.nanoTime() - since > MAX_WAIT_NANOS) {
+                return Future.succeededFuture();
+            }
+            return setLowered(meetings == meetingsBefore && !hasHandshake())
+                    .compose(set -> vertx.timer(POLL_MILLIS))
+                    .compose(tick -> awaitWritable(since));
         });
+    }
+
+    private boolean hasHandshake() {
+        return node.clusterNodes().stream()
+                .flatMap(nodes -> nodes.lines().stream())
+                .anyMatch(line -> line.flags().contains("handshake"));
+    }
+
+    private Future<?> setLowered(boolean wanted) {
+        if (lowered == wanted) {
+            return Future.succeededFuture();
+        }
+        lowered = wanted;
+        String millis =
+                wanted ? SHORT_TIMEOUT_MILLIS : node.settings().nodeTimeout().orElseThrow();
+        return node.run(RedisRequest.configSet(NodeSettings.NODE_TIMEOUT, millis));
     }
 }

@@ -71,9 +71,11 @@ record SlotClaimCommands(
         }
         boolean ranges = nodeState.implies(Capability.SLOT_RANGES);
         requests.addAll(ranges ? List.of(addRanges(missing)) : SlotRequests.chunked("ADDSLOTS", missing));
-        boolean alone = nodeState.knownNodes() <= 1;
-        return (alone ? shortRejoin.run(requests) : node.run(requests))
-                .map(replies -> Outcome.ofReplies(replies.subList(setEpoch ? 1 : 0, replies.size())))
+        Future<List<NodeReply>> sent = node.run(requests);
+        if (nodeState.knownNodes() <= 1) {
+            shortRejoin.shorten();
+        }
+        return sent.map(replies -> Outcome.ofReplies(replies.subList(setEpoch ? 1 : 0, replies.size())))
                 .compose(outcome -> node.refresh().map(read -> verifyOwnership(command.slots(), outcome)));
     }
 
