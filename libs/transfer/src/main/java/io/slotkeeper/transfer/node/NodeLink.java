@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -91,7 +92,12 @@ public final class NodeLink extends RespClient {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             secured.setSSLParameters(parameters);
         }
-        secured.startHandshake();
+        try {
+            secured.startHandshake();
+        } catch (SSLHandshakeException e) {
+            // Callers give up after a failed handshake, but a node that has died in the middle of it may be replaced.
+            throw e.getCause() instanceof IOException ? new SocketException(e.getMessage(), e) : e;
+        }
         if (access.verifyHostname() && hasUnderscore) {
             requireIssuedFor((X509Certificate) secured.getSession().getPeerCertificates()[0], node.host());
         }

@@ -1,6 +1,7 @@
 package io.slotkeeper.transfer.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.commandline.RedisAccess;
@@ -10,6 +11,10 @@ import io.slotkeeper.testkit.Certificates;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.RedisProbe;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -39,6 +44,21 @@ class NodeLinkIT {
                     new NodeAccess(RedisAccess.none(), Optional.of(tls), false));
             group.server(0).sigstop();
             assertThat(CompletableFuture.runAsync(link::close)).succeedsWithin(Duration.ofSeconds(30));
+        }
+    }
+
+    @Test
+    void aConnectionThatEndsDuringTheHandshakeIsNoTlsError() throws IOException, GeneralSecurityException {
+        NodeAccess access = new NodeAccess(RedisAccess.none(), Optional.of(SSLContext.getDefault()), false);
+        try (ServerSocket dying = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            ShardNode node = new ShardNode("", dying.getInetAddress().getHostAddress(), dying.getLocalPort());
+            CompletableFuture<Throwable> failure =
+                    CompletableFuture.supplyAsync(() -> catchThrowable(() -> NodeLink.open(node, access)));
+            try (Socket accepted = dying.accept()) {
+                accepted.shutdownOutput();
+
+                assertThat(failure).succeedsWithin(Duration.ofSeconds(30)).isInstanceOf(SocketException.class);
+            }
         }
     }
 
