@@ -71,6 +71,9 @@ final class AgentHarness implements AutoCloseable {
     /** Whether leases list all peers as holders of timers, which also starts the stall guard. */
     volatile boolean listingHolders;
 
+    /** The length of the timers that leases list, which is also the least length of the stall guard. */
+    volatile long timerMillis = 180;
+
     AgentHarness(RedisBinary binary, int nodes, UnaryOperator<RedisServerOptions> change) {
         redis = LocalRedisGroup.start(binary, nodes, change);
         listen();
@@ -144,7 +147,7 @@ final class AgentHarness implements AutoCloseable {
                 lease,
                 peers,
                 Optional.of(new LeaseGrant.Timers(
-                                peers.stream().map(LeasePeer::node).toList(), 180, false))
+                                peers.stream().map(LeasePeer::node).toList(), timerMillis, false))
                         .filter(timers -> listingHolders));
         transport.send(report.identity().leaseAddress(), grant.encode());
     }

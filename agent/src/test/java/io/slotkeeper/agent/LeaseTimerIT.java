@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("binaries")
 class LeaseTimerIT {
     private static final String PASSWORD = "timer-secret";
+    private static final String IDLE_MACHINE = "slotkeeper.idle-machine";
 
     @Parameter
     RedisBinary binary;
@@ -65,6 +66,8 @@ class LeaseTimerIT {
                 binary, 2, options -> options.withPassword(PASSWORD).withLine(binary.debugLine()));
         harness = group.harness;
         harness.listingHolders = true;
+        // The agent cancels a guard if its renewal takes a sixth of this time, as it often does beside other tests.
+        harness.timerMillis = Boolean.getBoolean(IDLE_MACHINE) ? 600 : 2400;
         for (int i = 0; i < 2; i++) {
             harness.startAgent(harness.options(i)
                     .withGroup("jobs")
@@ -135,7 +138,7 @@ class LeaseTimerIT {
     void aSlowCommandGetsItsReply() throws IOException {
         awaitStallGuard();
 
-        BufferedReader replies = send("DEBUG SLEEP 2\r\nSET key 1");
+        BufferedReader replies = send("DEBUG SLEEP 2.5\r\nSET key 1");
 
         assertThat(List.of(replies.readLine(), replies.readLine())).containsOnly("+OK");
         assertThat(primary.command("SET", "key", "2")).isEqualTo("OK");
@@ -144,9 +147,9 @@ class LeaseTimerIT {
     /** Renewing the guard takes several round trips, so the slowest command comes at each of them in turn. */
     @Test
     @EnabledIfSystemProperty(
-            named = "slotkeeper.idle-machine",
+            named = IDLE_MACHINE,
             matches = "true",
-            disabledReason = "other tests would stall the agent; set -Dslotkeeper.idle-machine=true")
+            disabledReason = "other tests would stall the agent; set -D" + IDLE_MACHINE + "=true")
     void aSlowCommandOnABusyServerGetsItsReply() throws IOException {
         awaitStallGuard();
         BufferedReader replies = send("PING");
@@ -170,7 +173,9 @@ class LeaseTimerIT {
         harness.redis.server(0).sigstop();
         harness.await(0, report -> report.process() == ProcessState.HUNG);
 
-        harness.expectDone(0, new AgentCommand.KillNode(runId));
+        // The result is unknown until the guard has expired.
+        GroupHarness.await(
+                () -> harness.execute(0, new AgentCommand.KillNode(runId)).result() == Result.DONE);
         int received = sockets.get(0).getInputStream().available();
         harness.redis.server(0).sigcont();
 
