@@ -98,15 +98,16 @@ class AdoptIT implements PrintLogs.Source {
     }
 
     /**
-     * Runs a command, and retries while it is refused because of a silent agent. A busy machine can starve an agent for
-     * a second; the refusal changes nothing.
+     * Runs a command, and retries while it is refused because of a silent agent or node. A busy machine can starve one
+     * for a second; the refusal changes nothing.
      */
     private static CommandResult runWhenAllAgentsReport(SystemCluster cluster, String... words) {
         return Await.value(
                 SystemCluster.SOON,
                 () -> "heartbeats from all agents",
                 () -> Optional.of(cluster.cli(words))
-                        .filter(result -> !result.err().contains("has stopped sending heartbeats")));
+                        .filter(result -> !result.err().contains("has stopped sending heartbeats"))
+                        .filter(result -> !result.err().contains("does not respond; start it")));
     }
 
     private static void runOnAllNodes(SystemCluster cluster, String... command) {
