@@ -4,9 +4,24 @@ import os
 import time
 
 import celery
+from kombu.transport.redis import QoS
 
 app = celery.Celery('celery_app', broker=';'.join('sentinel://' + each for each in os.environ['SENTINELS'].split(',')))
 app.conf.broker_transport_options = {'master_name': 'mymaster'}
+record_delivery = QoS.append
+
+
+def record_or_report(qos, message, delivery_tag):
+    """The worker pops a job and records it in a second command. It drops the job if the connection closes in between."""
+    try:
+        record_delivery(qos, message, delivery_tag)
+    except Exception:
+        (number,), _, _ = message.decode()
+        os.write(1, f'dropped {number}\n'.encode())
+        raise
+
+
+QoS.append = record_or_report
 
 
 @app.task(name='job')

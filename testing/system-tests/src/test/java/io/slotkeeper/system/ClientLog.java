@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * version TEXT   the version of the library
  * ack N          write number N was acknowledged, or job N was enqueued; the numbers increase
  * done N         job N has run
+ * dropped N      the worker has received job N from the server, and dropped it
  * error TEXT     a write or an enqueue failed, and the application continues with the next number
  * </pre>
  */
@@ -24,6 +25,7 @@ final class ClientLog {
     private final boolean queue;
     private final List<Event> acks = new ArrayList<>();
     private final List<Event> jobs = new ArrayList<>();
+    private final Set<Long> dropped = new HashSet<>();
     private final Map<String, Integer> errors = new TreeMap<>();
     private String version = "";
 
@@ -38,6 +40,10 @@ final class ClientLog {
             case "version" -> version = words[1];
             case "ack" -> acks.add(new Event(Long.parseLong(words[1]), System.nanoTime()));
             case "done" -> jobs.add(new Event(Long.parseLong(words[1]), System.nanoTime()));
+            case "dropped" -> {
+                dropped.add(Long.parseLong(words[1]));
+                errors.merge("job dropped by the worker", 1, Integer::sum);
+            }
             case "error" -> errors.merge(words[1].replaceAll("\\d+", "N"), 1, Integer::sum);
             default -> {}
         }
@@ -65,9 +71,9 @@ final class ClientLog {
                 .toList();
     }
 
-    /** Returns the numbers of the jobs that have run. */
-    synchronized Set<Long> done() {
-        Set<Long> numbers = new HashSet<>();
+    /** Returns the numbers of the jobs that have run, or that the worker itself has dropped. */
+    synchronized Set<Long> delivered() {
+        Set<Long> numbers = new HashSet<>(dropped);
         jobs.forEach(job -> numbers.add(job.number()));
         return numbers;
     }

@@ -139,12 +139,14 @@ class SentinelClientsIT {
         });
     }
 
-    /** Returns the jobs that have not run, or the writes that the primary does not have. */
+    /** Returns the jobs that no worker has received, or the writes that the primary does not have. */
     private List<Long> lost(SentinelClient library, List<Long> numbers) {
         RunningClient client = clients.get(library);
         if (library.isQueue()) {
-            Set<Long> done = client.log().done();
-            return numbers.stream().filter(number -> !done.contains(number)).toList();
+            Set<Long> delivered = client.log().delivered();
+            return numbers.stream()
+                    .filter(number -> !delivered.contains(number))
+                    .toList();
         }
         HostAndPort primary = cluster.server(cluster.primary(GROUP)).address();
         try (RedisProbe probe = new RedisProbe(primary, cluster.login().withDatabase(SentinelClient.DATABASE))) {
