@@ -28,11 +28,16 @@ final class ClusterProbe implements TopologyProbe {
 
     @Override
     public List<RedisRequest> lightRequests() {
-        return List.of(
-                SlotRequests.CLUSTER_INFO,
-                // Sent only to detect loading: every loading server rejects this with LOADING, and no server rejects it
-                // with MASTERDOWN.
-                RedisRequest.of("CLUSTER", "COUNTKEYSINSLOT", "0"));
+        return List.of(SlotRequests.CLUSTER_INFO, RedisRequest.of("INFO", "persistence"));
+    }
+
+    /**
+     * Every loading server rejects {@code CLUSTER COUNTKEYSINSLOT}, but that command never returns on Redis 8.8 while a
+     * late gossip message makes the node and its primary each other's replicas.
+     */
+    @Override
+    public boolean isLoading(List<NodeReply> replies) {
+        return replies.get(1).info().number("loading", 0) != 0;
     }
 
     @Override

@@ -31,10 +31,7 @@ public interface TopologyProbe {
             int knownNodes,
             TopologyAnomalies anomalies) {}
 
-    /**
-     * Returns the requests for every heartbeat. A stale replica must reject none of them. A loading server must reject
-     * at least one, unless {@link #isLoading} recognizes it.
-     */
+    /** Returns the requests for every heartbeat. A stale replica must reject none of them. */
     List<RedisRequest> lightRequests();
 
     /** Returns the additional requests of a full probe. */
@@ -54,9 +51,7 @@ public interface TopologyProbe {
     Optional<NodeProblem> problemOfSettings(NodeReply settings);
 
     /** Returns whether the replies to {@link #lightRequests} show that the server is loading its data. */
-    default boolean isLoading(List<NodeReply> replies) {
-        return false;
-    }
+    boolean isLoading(List<NodeReply> replies);
 
     /** Returns whether the settings that this mode requires are in effect. */
     boolean hasRequiredSettings(Map<String, String> settings);
