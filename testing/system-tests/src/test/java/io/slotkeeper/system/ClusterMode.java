@@ -47,6 +47,12 @@ record ClusterMode(SystemCluster cluster) implements ServerMode {
 
     @Override
     public void assertSameData(String primary, String replica) {
+        // Otherwise a read can hang Redis 8.8; see docs/design/failover.md.
+        try (RedisProbe probe = cluster.probe(replica)) {
+            assertThat(probe.clusterNodes())
+                    .as("the nodes that %s knows", replica)
+                    .noneMatch(node -> !node.primary() && node.slots().count() > 0);
+        }
         assertThat(ReplicaCheck.differences(
                         cluster.server(primary).address(),
                         cluster.server(replica).address(),
