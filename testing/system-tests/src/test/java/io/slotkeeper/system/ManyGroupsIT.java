@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
@@ -24,14 +23,16 @@ class ManyGroupsIT {
         int count = Integer.getInteger(GROUPS, 0);
         assumeTrue(count > CRASHES, "needs two cores to itself; run this test alone, with -D" + GROUPS + "=12");
         List<String> names = IntStream.range(0, count).mapToObj(i -> "g" + i).toList();
+        // With TLS, the handshakes of so many cold JVMs would saturate two cores.
         SystemOptions options = SystemOptions.ofGroups("many-groups", names, 1)
+                .withSecurity(Security.password(Security.PASSWORD))
                 .withCoordinators(3)
                 .withSeparateAgents();
         try (SystemCluster cluster = SystemCluster.start(options)) {
             awaitRegularLeases(cluster);
             List<String> crashing = names.subList(0, CRASHES);
-            List<Jedis> successors = crashing.stream()
-                    .map(group -> connect(cluster, cluster.replicas(group).get(0)))
+            List<String> successors = crashing.stream()
+                    .map(group -> cluster.replicas(group).get(0))
                     .toList();
             List<Jedis> others = names.subList(CRASHES, count).stream()
                     .map(group -> connect(cluster, new ShardFixture(cluster, group).primary()))
@@ -43,15 +44,15 @@ class ManyGroupsIT {
             long start = System.nanoTime();
             primaries.forEach(
                     primary -> ProcessHandle.of(primary.pid()).orElseThrow().destroyForcibly());
-            List<Jedis> waiting = new ArrayList<>(successors);
+            List<String> waiting = new ArrayList<>(successors);
             Await.until(SystemCluster.SOON, () -> waiting.size() + " successors reject writes", () -> {
                 others.forEach(client -> assertThat(client.set("key", "value")).isEqualTo("OK"));
-                waiting.removeIf(ManyGroupsIT::acceptsWrite);
+                waiting.removeIf(agent -> acceptsWrite(cluster, agent));
                 return waiting.isEmpty();
             });
             System.out.println("FIGURE " + CRASHES + " of " + count + " groups accept writes again after "
                     + Duration.ofNanos(System.nanoTime() - start).toMillis() + " ms");
-            Stream.concat(successors.stream(), others.stream()).forEach(Jedis::close);
+            others.forEach(Jedis::close);
         }
     }
 
@@ -70,12 +71,11 @@ class ManyGroupsIT {
         return cluster.jedis(cluster.server(agent).address());
     }
 
-    /** A promotion closes the connections, and Jedis opens a new one for the next command. */
-    private static boolean acceptsWrite(Jedis client) {
-        try {
+    /** A promotion closes the connections, so each attempt opens its own. */
+    private static boolean acceptsWrite(SystemCluster cluster, String agent) {
+        try (Jedis client = connect(cluster, agent)) {
             return "OK".equals(client.set("key", "value"));
         } catch (JedisException refused) {
-            client.disconnect();
             return false;
         }
     }
