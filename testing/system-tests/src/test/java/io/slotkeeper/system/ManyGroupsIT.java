@@ -21,7 +21,7 @@ class ManyGroupsIT {
     @Test
     void fiveGroupsFailOverAndTheOthersSeeNoError() throws Exception {
         int count = Integer.getInteger(GROUPS, 0);
-        assumeTrue(count > CRASHES, "needs two cores to itself; run this test alone, with -D" + GROUPS + "=12");
+        assumeTrue(count > CRASHES, "needs two cores to itself; run this test alone, with -D" + GROUPS + "=8");
         List<String> names = IntStream.range(0, count).mapToObj(i -> "g" + i).toList();
         // With TLS, the handshakes of so many cold JVMs would saturate two cores.
         SystemOptions options = SystemOptions.ofGroups("many-groups", names, 1)
