@@ -164,6 +164,7 @@ class StandaloneDriverIT {
 
     @Test
     void aLoadingProcessKeepsItsBootFence() {
+        assumeTrue(RedisBinary.find().major() >= 7, "Redis 6.2 does not answer while it loads a small data set");
         try (GroupHarness group = GroupHarness.formed(
                 RedisBinary.find(),
                 2,
