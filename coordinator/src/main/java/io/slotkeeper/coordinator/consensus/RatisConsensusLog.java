@@ -4,6 +4,7 @@ import io.slotkeeper.coordinator.Blocking;
 import io.slotkeeper.coordinator.consensus.SlotMapStateMachine.LogClosedException;
 import io.slotkeeper.coordinator.consensus.workaround.PauseMonitor;
 import io.slotkeeper.coordinator.consensus.workaround.PeerRequests;
+import io.slotkeeper.coordinator.consensus.workaround.ServerThreads;
 import io.slotkeeper.core.codec.LaterReleaseException;
 import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
@@ -40,6 +41,7 @@ public final class RatisConsensusLog implements ConsensusLog {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
     private final RaftServer server;
+    private final ServerThreads threads;
     private final RaftPeerId self;
     private final RaftGroupId group;
     private final SlotMapStateMachine machine;
@@ -70,8 +72,10 @@ public final class RatisConsensusLog implements ConsensusLog {
         List<Voter> known = directory.initialVoters();
         pauseMonitor.setVoterCount(known.size());
         PeerRequests requests = new PeerRequests();
+        this.threads = new ServerThreads("raft-" + self);
         this.server = RaftServer.newBuilder()
                 .setServerId(self)
+                .setThreadGroup(threads)
                 .setGroup(GroupMembers.initial(group, known))
                 .setStateMachine(machine)
                 .setOption(directory.isNew() ? StartupOption.FORMAT : StartupOption.RECOVER)
@@ -318,6 +322,7 @@ public final class RatisConsensusLog implements ConsensusLog {
     @Override
     public void close() {
         machine.closing();
+        threads.closing();
         voters.close();
         leaderWatch.close();
         diskWatch.interrupt();

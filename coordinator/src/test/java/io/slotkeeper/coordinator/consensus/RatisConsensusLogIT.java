@@ -15,9 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -67,6 +69,37 @@ class RatisConsensusLogIT {
 
             await().until(() -> pauseMonitors() == 2);
         }
+    }
+
+    @Test
+    void aRatisThreadThatFailsIsReportedOnlyUntilTheLogCloses() throws Exception {
+        try (LogGroup group = new LogGroup(directory, 1, ConsensusTuning.DEFAULT)) {
+            group.start("c1");
+            group.awaitLeader();
+            List<ThreadGroup> ofLeaders = Thread.getAllStackTraces().keySet().stream()
+                    .filter(thread -> thread.getName().endsWith("-LeaderStateImpl"))
+                    .sorted(Comparator.comparingLong(Thread::threadId))
+                    .map(Thread::getThreadGroup)
+                    .toList();
+            assertThat(reportsFailure(ofLeaders.getLast())).isTrue();
+
+            group.stop("c1");
+
+            assertThat(reportsFailure(ofLeaders.getLast())).isFalse();
+        }
+    }
+
+    private static boolean reportsFailure(ThreadGroup threads) {
+        List<Throwable> reported = new CopyOnWriteArrayList<>();
+        Throwable failure = new IllegalStateException("the log is closed");
+        Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
+        Thread.setDefaultUncaughtExceptionHandler((_, uncaught) -> reported.add(uncaught));
+        try {
+            threads.uncaughtException(Thread.currentThread(), failure);
+        } finally {
+            Thread.setDefaultUncaughtExceptionHandler(before);
+        }
+        return reported.contains(failure);
     }
 
     private static long pauseMonitors() {
