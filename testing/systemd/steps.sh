@@ -138,10 +138,14 @@ step_upgrade() {
 
 step_roll_back() {
   local host
-  for host in "${nodes[@]}"; do change_version "$host" 3 OLDER; done
+  for host in $(with_role slave && with_role master); do upgrade_block 3 | script_on "$host"; done
+  for host in "${nodes[@]}"; do change_version "$host" 4 OLDER; done
+  # The servers accept writes while Slotkeeper is stopped.
+  in_sync
+  check_writes
   for host in 1 2 3; do
     on "$workstation" cat before-upgrade.json | write_on "$host" before-upgrade.json
-    upgrade_block 4 | script_on "$host"
+    upgrade_block 5 | script_on "$host"
   done
   for host in "${nodes[@]}"; do on "$host" systemctl start "slotkeeper-agent@a$host"; done
   if [ "$mode" = group ]; then await 180 sk adopt --group "$shard"; else await 180 sk adopt; fi
