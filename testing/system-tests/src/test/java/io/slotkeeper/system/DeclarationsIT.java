@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -29,6 +30,16 @@ class DeclarationsIT {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.add("--coordinator=http://127.0.0.1:" + cluster.httpPort());
         return CommandRun.of(all.toArray(String[]::new));
+    }
+
+    /** A change must be in effect when its command ends, unless the command names nodes that did not respond. */
+    private static void assertInEffect(CommandRun change, BooleanSupplier inEffect) {
+        assertThat(change.code()).as(change.err()).isZero();
+        if (change.out().contains("Pending:")) {
+            Await.until(SystemCluster.SOON, change::out, inEffect::getAsBoolean);
+        } else {
+            assertThat(inEffect.getAsBoolean()).as(change.out()).isTrue();
+        }
     }
 
     private static boolean logsIn(SystemCluster cluster, String agent, String password) {
@@ -71,8 +82,7 @@ class DeclarationsIT {
         }
         Await.until(SystemCluster.SOON, () -> "the library again", () -> hasFunction(cluster, primary));
         assertThat(run(cluster, "functions", "list").out()).contains("declared");
-        assertThat(run(cluster, "functions", "remove", "declared").code()).isZero();
-        assertThat(hasFunction(cluster, primary)).isFalse();
+        assertInEffect(run(cluster, "functions", "remove", "declared"), () -> !hasFunction(cluster, primary));
     }
 
     private void assertAclImportIsAtomic(SystemCluster cluster, String agent) throws IOException {
@@ -88,10 +98,8 @@ class DeclarationsIT {
         assertThat(logsIn(cluster, agent, "three")).isFalse();
 
         CommandRun imported = run(cluster, "users", "import", file.toString());
-        assertThat(imported.code()).as(imported.err()).isZero();
+        assertInEffect(imported, () -> logsIn(cluster, agent, "three") && !logsIn(cluster, agent, "two"));
         assertThat(imported.err()).contains("Skipping user 'slotkeeper'");
-        assertThat(logsIn(cluster, agent, "three")).isTrue();
-        assertThat(logsIn(cluster, agent, "two")).isFalse();
     }
 
     @Test
@@ -138,11 +146,9 @@ class DeclarationsIT {
         }
         cluster.awaitHistory(0, "", "DECISION_NOTED", "CHANGED_BY_HAND");
 
-        assertThat(run(cluster, "users", "set", "app", "--password-file=" + second, "--overlap=1s")
-                        .code())
-                .isZero();
-        assertThat(logsIn(cluster, successor, "two")).isTrue();
-        assertThat(logsIn(cluster, successor, "one")).isFalse();
+        assertInEffect(
+                run(cluster, "users", "set", "app", "--password-file=" + second, "--overlap=1s"),
+                () -> logsIn(cluster, successor, "two") && !logsIn(cluster, successor, "one"));
         assertThat(run(cluster, "users", "list").out())
                 .contains("app", "~app:* +@all")
                 .doesNotContain("1 passwords")
@@ -155,8 +161,7 @@ class DeclarationsIT {
         assertAclImportIsAtomic(cluster, successor);
         assertThat(run(cluster, "settings", "set", "maxmemory", "4000").err()).contains("4000 bytes", "--force");
 
-        assertThat(run(cluster, "users", "remove", "app").code()).isZero();
-        assertThat(logsIn(cluster, successor, "three")).isFalse();
+        assertInEffect(run(cluster, "users", "remove", "app"), () -> !logsIn(cluster, successor, "three"));
         run(cluster, "settings", "set", "maxclients", "10000");
         assertThat(run(cluster, "settings", "reset", "maxclients").code()).isZero();
         assertThat(run(cluster, "settings", "list").out()).contains("There are no managed settings");
