@@ -2,6 +2,7 @@ package io.slotkeeper.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.local.FreePorts;
@@ -20,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -334,14 +337,17 @@ class ImportIT {
                     "-ojson"));
             int written = 0;
             try {
-                for (; ; written++) {
+                for (; !importing.isDone(); written++) {
                     redis.set("late" + written, "v");
+                    // The cutover waits until the import has caught up, so the writer must be the slower one.
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
                 }
             } catch (JedisDataException e) {
                 assertThat(e).hasMessageStartingWith("NOREPLICAS");
             }
             CommandResult result = importing.join();
             assertThat(result.code()).as(result.toString()).isZero();
+            assertThatThrownBy(() -> redis.set("after", "v")).hasMessageStartingWith("NOREPLICAS");
             assertThat(result.err())
                     .contains("Falling back to SCAN and keyspace notifications")
                     .doesNotContain("secret");
