@@ -144,7 +144,7 @@ class NodeProblemIT {
                 for (int i = 0; i < 20; i++) {
                     probe.command("SET", "{foo}" + i, "x".repeat(600));
                 }
-                probe.command("SAVE");
+                probe.save();
             }
             harness.redis.server(0).kill9();
             Awaitility.await().until(() -> !harness.redis.server(0).isAlive());

@@ -30,7 +30,7 @@ class ParkedServerIT {
             AgentHarness harness = group.harness;
             RedisProbe primary = group.client(0);
             primary.command("SET", "saved", "1");
-            primary.command("SAVE");
+            primary.save();
             primary.command("SET", "unsaved", "1");
             ReportedNodeState before = harness.awaitState(0, state -> state.keys() == 2);
 

@@ -47,7 +47,9 @@ class ReplicationHistoryIT {
             assumeTrue(harness.awaitData(0, data -> true).history().isPresent(), "this server has no functions");
             ReplicationHistory old = written(harness, "old");
             if (!appendOnly) {
-                command(harness, 0, "SAVE");
+                try (RedisProbe probe = new RedisProbe(harness.redis.server(0).address())) {
+                    probe.save();
+                }
             }
             Path directory = harness.redis.server(0).options().directory();
             copy(directory, backup);

@@ -175,7 +175,7 @@ class StandaloneDriverIT {
             RedisProbe primary = group.client(0);
             primary.command("EVAL", "for i = 1, 100 do redis.call('SET', i, string.rep('x', 1024)) end", "0");
             harness.awaitState(1, state -> state.keys() == 100);
-            group.client(1).command("SAVE");
+            group.client(1).save();
 
             harness.redis.server(1).restart();
             harness.await(1, report -> report.process() == ProcessState.LOADING);

@@ -23,7 +23,7 @@ class CrashLoopIT {
         try (SystemCluster cluster = SystemCluster.start(options)) {
             String replica = cluster.replicas("jobs").get(0);
             try (RedisProbe probe = cluster.probe(replica)) {
-                probe.command("SAVE");
+                probe.save();
             }
             RedisServer server = cluster.server(replica);
             long since = cluster.historyEnd();

@@ -47,7 +47,7 @@ class DurableMigrationIT implements PrintLogs.Source {
         assertValues("old", "old", "old");
 
         command(target, "DEL", KEYS.get(1));
-        command(target, "SAVE");
+        save(target);
         restartAll();
         assertValues("old", null, "old");
     }
@@ -62,7 +62,7 @@ class DurableMigrationIT implements PrintLogs.Source {
         migrate();
         command(target, "UNLINK", KEYS.get(0), KEYS.get(1));
         command(target, "SET", KEYS.get(2), "new");
-        command(target, "SAVE");
+        save(target);
         Files.write(rdbOf(source), ofSource);
 
         restartAll();
@@ -76,7 +76,7 @@ class DurableMigrationIT implements PrintLogs.Source {
         KEYS.forEach(key -> command(source, "SET", key, "old"));
         for (String node : List.of(source, target)) {
             command(node, "CONFIG", "SET", "save", "3600 1");
-            command(node, "SAVE");
+            save(node);
         }
     }
 
@@ -103,6 +103,12 @@ class DurableMigrationIT implements PrintLogs.Source {
     private Path rdbOf(String node) {
         try (RedisProbe probe = cluster.probe(node)) {
             return Path.of(probe.config("dir"), probe.config("dbfilename"));
+        }
+    }
+
+    private void save(String node) {
+        try (RedisProbe probe = cluster.probe(node)) {
+            probe.save();
         }
     }
 

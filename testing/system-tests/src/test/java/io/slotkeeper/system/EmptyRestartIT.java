@@ -191,7 +191,7 @@ class EmptyRestartIT implements PrintLogs.Source {
         String replica = cluster.replicas("s1").get(0);
         write();
         try (RedisProbe probe = cluster.probe(primary)) {
-            assertThat(probe.command("SAVE")).isEqualTo("OK");
+            probe.save();
         }
         History history = write();
         long keys = keys(replica);
@@ -217,7 +217,7 @@ class EmptyRestartIT implements PrintLogs.Source {
         write();
         long saved = keys(primary);
         try (RedisProbe probe = cluster.probe(primary)) {
-            assertThat(probe.command("SAVE")).isEqualTo("OK");
+            probe.save();
         }
         write();
         long before = cluster.historyEnd();
@@ -248,7 +248,7 @@ class EmptyRestartIT implements PrintLogs.Source {
         String successor = cluster.replicas("s2").get(0);
         write(600);
         try (RedisProbe probe = cluster.probe(former)) {
-            assertThat(probe.command("SAVE")).isEqualTo("OK");
+            probe.save();
             assertThat(probe.command("FLUSHALL")).isEqualTo("OK");
         }
         awaitReplicated();

@@ -62,7 +62,7 @@ class ForgottenOwnerIT {
             Await.asserted(
                     SystemCluster.SOON,
                     () -> MigrationIT.slots().forEach(slot -> source.command("SET", HashTags.forSlot(slot), "moved")));
-            source.command("SAVE");
+            source.save();
             MigrationIT.awaitDone(cluster, MigrationIT.move(cluster, "s2", 0));
             Await.asserted(SystemCluster.SOON, () -> {
                 source.command("CLUSTER", "BUMPEPOCH");

@@ -50,7 +50,7 @@ class LateReplicaIT {
                     () -> assertThatCode(() -> primary.command("SET", node, "saved"))
                             .doesNotThrowAnyException());
             Await.asserted(SystemCluster.SOON, () -> assertThat(saving.dbSize()).isEqualTo(primary.dbSize()));
-            assertThat(saving.command("SAVE")).isEqualTo("OK");
+            saving.save();
         }
     }
 }

@@ -292,7 +292,7 @@ class MovingKeysIT {
                 for (int i = 0; i < 100; i++) {
                     source.command("RPUSH", key("list" + i), "a", "b");
                 }
-                source.command("SAVE");
+                source.save();
                 await(cluster, move(cluster, SLOT + "-" + (SLOT + 5), to, ""), "done");
                 for (int i = 0; i < 100; i++) {
                     assertThat(target.command("LLEN", key("list" + i))).isEqualTo(2L);

@@ -221,7 +221,7 @@ class PartialCutoverIT implements PrintLogs.Source {
 
     private void restartWithRdbOf(String saved, String other) {
         try (RedisProbe node = cluster.probe(saved)) {
-            node.command("SAVE");
+            node.save();
         }
         // Freeze the node first; otherwise the node that is killed last would be promoted.
         cluster.server(saved).sigstop();

@@ -1,9 +1,12 @@
 package io.slotkeeper.testkit;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Queries one node over a single connection, which is opened on first use. Jedis exceptions
@@ -11,6 +14,8 @@ import redis.clients.jedis.HostAndPort;
  */
 public final class RedisProbe implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 2_000;
+    private static final Duration SAVE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration SAVE_RETRY = Duration.ofMillis(10);
 
     private final HostAndPort address;
     private final Login login;
@@ -51,6 +56,22 @@ public final class RedisProbe implements AutoCloseable {
     public Object command(String... words) {
         RedisConnections.send(connection(), words);
         return RedisConnections.decoded(connection.getOne());
+    }
+
+    /** Saves the RDB. Waits for a background save first, which the server still counts for a moment after a full sync. */
+    public void save() {
+        long deadline = System.nanoTime() + SAVE_TIMEOUT.toNanos();
+        while (true) {
+            try {
+                command("SAVE");
+                return;
+            } catch (JedisDataException e) {
+                if (!e.getMessage().contains("already in progress") || System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+                LockSupport.parkNanos(SAVE_RETRY.toNanos());
+            }
+        }
     }
 
     private Connection connection() {
