@@ -79,11 +79,10 @@ abstract class ImportFixture {
         }
     }
 
-    /** Saves the source's RDB. The server refuses SAVE until it has reaped the child process of a full sync. */
     void saveSource() {
-        Await.asserted(
-                SystemCluster.SOON, () -> assertThat(source.info("persistence")).contains("rdb_bgsave_in_progress:0"));
-        atSource("SAVE");
+        try (RedisProbe probe = new RedisProbe(server.address())) {
+            probe.save();
+        }
     }
 
     void importWhile(Runnable changes) {
