@@ -779,7 +779,7 @@
   </build>
 
   <profiles>
-    <!-- The static checks. Only the build that the launcher starts skips them. -->
+    <!-- The static checks. The build that the launcher starts skips them. -->
     <profile>
       <id>checks</id>
       <activation>
@@ -868,18 +868,18 @@
         <tests.stacks>-XX:StackShadowPages=10</tests.stacks>
       </properties>
     </profile>
-    <!-- The full tier: every test that the quick tier leaves out. -->
+    <!-- The full tier: every test that the quick tier leaves out, except for the long ones of the release tier. -->
     <profile>
       <id>full</id>
       <properties>
         <tier.unit-tests>full</tier.unit-tests>
-        <tier.integration-tests>!quick</tier.integration-tests>
+        <tier.integration-tests>!quick &amp; !long</tier.integration-tests>
         <format.check-phase>process-sources</format.check-phase>
         <cds.skip>false</cds.skip>
         <packages.skip>false</packages.skip>
       </properties>
     </profile>
-    <!-- Both tiers in one run. -->
+    <!-- Both tiers and the long tests in one run. -->
     <profile>
       <id>all</id>
       <properties>

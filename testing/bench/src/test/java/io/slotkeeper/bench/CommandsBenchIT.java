@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the smallest benchmark of commands. */
+@Tag("long")
 class CommandsBenchIT {
     @Test
     void timesEveryCommandOnEveryInput() throws IOException {

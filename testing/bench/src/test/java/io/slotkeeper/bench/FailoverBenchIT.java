@@ -9,12 +9,14 @@ import io.slotkeeper.cli.process.DefaultLauncher;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs the smallest failover benchmark with real processes: three clusters in sequence, kills by SIGKILL, and the
  * control plane in one JVM.
  */
+@Tag("long")
 class FailoverBenchIT {
     @Test
     void measuresSlotkeeperTheFloorAndANativeCluster() throws Exception {

@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the smallest benchmarks for faults and for CPU starvation. */
+@Tag("long")
 class FaultBenchIT {
     @Test
     void comparesACrashWithSentinel() throws IOException {

@@ -10,12 +10,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Three real coordinators adopt a small simulated cluster, and fail over its primaries. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
+@Tag("long")
 class ScaleBenchIT {
 
     @Test

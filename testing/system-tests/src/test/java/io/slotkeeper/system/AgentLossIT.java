@@ -7,6 +7,7 @@ import io.slotkeeper.testkit.History;
 import io.slotkeeper.testkit.WriteLoad;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kills or freezes agents while their nodes are healthy. The nodes must not be affected. */
@@ -55,6 +56,7 @@ class AgentLossIT {
 
     /** An agent that was frozen must not count its own pause as silence of the node. */
     @Test
+    @Tag("long")
     void anAgentFrozenDuringAProbeDoesNotReportItsNodeAsHung(SystemCluster cluster) {
         String primary = cluster.primary("s2");
         JsonNode map = cluster.rest().get("/v1/slots");

@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.HostAndPort;
@@ -214,6 +215,7 @@ class ApplicationsIT {
      * coordinator's start time.
      */
     @Test
+    @Tag("long")
     void noThreadStaysBlockedOnAPrimaryThatFrozeWhileTheCoordinatorWasDown(SystemCluster cluster) {
         String primary = cluster.primary("s1");
         try (Applications applications = Applications.startWithManyThreads(cluster)) {
@@ -243,6 +245,7 @@ class ApplicationsIT {
 
     /** Covers a slot migration and a crash of the slot's primary. */
     @Test
+    @Tag("long")
     void shardChannelsFollowTheirSlot(SystemCluster cluster) {
         try (RedisProbe node = cluster.probe(cluster.primary("s1"))) {
             assumeThat(node.info("redis_version"))

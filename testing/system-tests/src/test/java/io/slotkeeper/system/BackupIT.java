@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -45,6 +46,7 @@ class BackupIT {
     }
 
     @Test
+    @Tag("long")
     void aBackupSurvivesTheLossOfItsNodeAndFillsAnotherCluster(SystemCluster cluster) throws IOException {
         Path backup = temporary.resolve("backup");
         try (SlotData data = cluster.slotData().fill("saved", slots(), 4, 1)) {

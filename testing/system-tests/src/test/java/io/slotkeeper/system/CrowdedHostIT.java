@@ -7,11 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Two hosts with just so many groups that their agents are quiet. */
 @ExtendWith(PrintLogs.class)
+@Tag("long")
 class CrowdedHostIT implements PrintLogs.Source {
     private static final List<String> GROUPS =
             IntStream.rangeClosed(1, 26).mapToObj(i -> "g" + i).toList();

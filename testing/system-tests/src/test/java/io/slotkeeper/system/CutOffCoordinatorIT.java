@@ -56,6 +56,7 @@ class CutOffCoordinatorIT implements PrintLogs.Source {
     }
 
     @Test
+    @Tag("long")
     void clusterMode() {
         runFaults(SystemOptions.of("cut-off-cluster", 2, 1));
     }

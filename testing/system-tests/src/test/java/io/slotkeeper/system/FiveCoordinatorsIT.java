@@ -2,6 +2,7 @@ package io.slotkeeper.system;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * third.
  */
 @ExtendWith(PrintLogs.class)
+@Tag("long")
 class FiveCoordinatorsIT implements PrintLogs.Source {
     private static final Duration SEVERAL_LEASES = Duration.ofSeconds(4);
 

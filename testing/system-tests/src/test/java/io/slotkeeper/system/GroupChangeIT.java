@@ -9,11 +9,13 @@ import io.slotkeeper.testkit.check.LossCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Adds, moves and removes coordinators under load, one at a time. */
 @ExtendWith(PrintLogs.class)
+@Tag("long")
 class GroupChangeIT implements PrintLogs.Source {
     /** The timeout for several processes that start at the same time. */
     private static final Duration START = Duration.ofMinutes(4);

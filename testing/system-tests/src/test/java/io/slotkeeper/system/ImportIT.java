@@ -1,7 +1,6 @@
 package io.slotkeeper.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -27,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
@@ -159,10 +159,9 @@ class ImportIT {
             Await.until(SystemCluster.SOON, importing::output, () -> client.exists("large"));
 
             importing.freeze();
-            // The server refuses SAVE until it has reaped the child process of the full sync.
-            Await.asserted(
-                    SystemCluster.SOON,
-                    () -> assertThatCode(() -> atSource("SAVE")).doesNotThrowAnyException());
+            try (RedisProbe probe = new RedisProbe(source.address())) {
+                probe.save();
+            }
             source.restart().awaitAnswering(SystemCluster.SOON);
             // This overruns the backlog. As by default, the server waits before it begins the full sync.
             atSource("SET", "long", "x".repeat(12_000_000));
@@ -181,6 +180,7 @@ class ImportIT {
     }
 
     @Test
+    @Tag("long")
     void manyMediumValuesFitIntoASmallHeap(SystemCluster cluster) {
         start("rdbcompression no");
         List<String> arguments = cluster.command("import", address);
@@ -202,6 +202,7 @@ class ImportIT {
     }
 
     @Test
+    @Tag("long")
     void aClusterImportContinuesWhenTheSeedNodeIsLost(SystemCluster cluster) {
         try (NativeCluster other = NativeCluster.start(RedisBinary.find(), 1, 1, Duration.ofSeconds(15));
                 RedisProbe successor = new RedisProbe(other.addresses().get(1))) {
@@ -240,6 +241,7 @@ class ImportIT {
 
     /** The attempts are limited because each one makes the source fork. */
     @Test
+    @Tag("long")
     void theImportFailsWhenEveryFullSyncIsInterrupted(SystemCluster cluster) {
         start("repl-diskless-sync yes", "rdb-key-save-delay 60000000");
         atSource("SET", "slow", "v");
@@ -318,6 +320,7 @@ class ImportIT {
     }
 
     @Test
+    @Tag("long")
     void aSourceThatDeniesPsyncIsFollowedByKeyspaceNotifications(SystemCluster cluster) throws IOException {
         start("user service on >secret ~* &* +@all -psync -sync");
         Path password = Files.writeString(temporary.resolve("password"), "secret\r\n");

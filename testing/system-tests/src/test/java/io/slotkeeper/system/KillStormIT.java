@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>The shards run their rounds independently, because most of a round is waiting.
  */
+@Tag("long")
 class KillStormIT {
     private static final int ROUNDS = Integer.getInteger("slotkeeper.storm.rounds", 6);
     private static final int PLAIN_ROUNDS =

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -149,6 +150,7 @@ class MovingKeysIT {
 
     /** The slot has more key names than an agent could hold in memory as separate objects. */
     @Test
+    @Tag("long")
     void aSlotWithVeryManyKeysMoves(SystemCluster cluster) {
         String from = owner(cluster);
         String to = other(cluster);
@@ -173,6 +175,7 @@ class MovingKeysIT {
      * restart an agent that has exited. With TLS, the import gate would need minutes for these names on a busy machine.
      */
     @Test
+    @Tag("long")
     void keysWithVeryLongNamesMove() {
         SystemOptions options = SystemOptions.of("long-names", 2, 1)
                 // Without TLS, a stall of 0.6 s during one of the scripts would disconnect the test.
@@ -282,6 +285,7 @@ class MovingKeysIT {
      * since.
      */
     @Test
+    @Tag("long")
     void keysMigrateBetweenRedis62NodesWithAPassword() {
         SystemOptions options = SystemOptions.of("move62", 2, 0).inOneJvm().withBinary(RedisBinary.embedded());
         try (SystemCluster cluster = SystemCluster.start(options)) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 /** Kills or freezes processes, including several at once. */
 @Tag("faults")
 @OnSharedHosts
+@Tag("long")
 class ProcessFaultsIT {
     private static final int CLIENTS = 100;
     private static final Duration SHORT_FREEZE = Duration.ofMillis(400);

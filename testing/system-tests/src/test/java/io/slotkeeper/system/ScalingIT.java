@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Adds and removes shards and replicas while clients read and write. */
+@Tag("long")
 class ScalingIT {
     private static final List<Integer> SLOTS =
             IntStream.range(0, 16_384).filter(slot -> slot % 41 == 0).boxed().toList();

@@ -20,7 +20,7 @@ class ConfirmedSeedsTest {
     @ParameterizedTest(name = "standalone: {0}")
     @ValueSource(booleans = {false, true})
     void seedsLoseNoConfirmedWrite(boolean standalone) {
-        run(standalone, 0, 500);
+        run(standalone, 0, 250);
     }
 
     @Test

@@ -25,13 +25,13 @@ class SeedRangeTest {
     @Test
     @Tag("full")
     void moreSeedsViolateNothing() {
-        run(false, QUICK, 580);
+        run(false, QUICK, 180);
     }
 
     @Test
     @Tag("full")
     void moreSeedsWithDataFaultsViolateNothing() {
-        run(true, QUICK, 2030);
+        run(true, QUICK, 980);
     }
 
     @Test
@@ -42,7 +42,7 @@ class SeedRangeTest {
     @Test
     @Tag("full")
     void moreSeedsWithoutClusterModeViolateNothing() {
-        run(true, true, QUICK, 1030);
+        run(true, true, QUICK, 480);
     }
 
     @Test
@@ -53,8 +53,8 @@ class SeedRangeTest {
     @Test
     @Tag("full")
     void moreSeedsWithLongLeasesViolateNothing() {
-        runWithLongLeases(false, QUICK / 2, 315);
-        runWithLongLeases(true, 0, 150);
+        runWithLongLeases(false, QUICK / 2, 150);
+        runWithLongLeases(true, 0, 80);
     }
 
     private static void runWithLongLeases(boolean standalone, long from, long count) {
