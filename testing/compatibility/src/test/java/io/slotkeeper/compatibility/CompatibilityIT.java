@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -48,6 +49,7 @@ class CompatibilityIT {
     }
 
     @Test
+    @Tag("long")
     void allProgramsFollowASwitchoverAndACrash() throws Exception {
         List<Program> writers = new ArrayList<>();
         for (Project project : LETTUCE) {
@@ -81,6 +83,7 @@ class CompatibilityIT {
 
     /** The system tests cover the newest Jedis and Lettuce. Spring Boot 3.5 has the oldest Lettuce. */
     @Test
+    @Tag("long")
     void theStarterAndTheOldestJedisConfirmTheWritesOfAGroup() throws Exception {
         try (Quickstart group = new Quickstart("group", "--standalone", "--replicas=1", "--write-safety=confirmed")) {
             Program jedis = start(JEDIS.get(0), "JedisGroupWriter", group.url());

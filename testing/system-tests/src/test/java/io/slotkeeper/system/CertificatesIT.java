@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -111,6 +112,7 @@ class CertificatesIT implements PrintLogs.Source {
      * again.
      */
     @Test
+    @Tag("long")
     void servesWithoutCoordinatorsAndFailsOverWithThem() {
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);

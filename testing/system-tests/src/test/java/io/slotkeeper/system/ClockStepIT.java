@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Steps the wall clock of every node forwards and backwards by an hour. */
 @Tag("faults")
+@Tag("long")
 class ClockStepIT {
     private static final Duration STEP = Duration.ofHours(1);
     /** Longer than a lease, than failure detection, and than the time until the processes see the new clock. */

@@ -3,11 +3,13 @@ package io.slotkeeper.system;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.observation.Introductions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Forms clusters of further sizes. The other tests cover 1x1, 1x2, 2x1 and 3x1 (shards x replicas). */
+@Tag("long")
 class ClusterSizesIT {
     private static final String LARGE = "slotkeeper.large-cluster";
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -110,6 +111,7 @@ class CoordinatorGroupIT {
     }
 
     @Test
+    @Tag("long")
     void theDashboardOfACoordinatorWithoutQuorumIsNotHealthy() {
         assumeTrue(Browser.missing().isEmpty(), () -> Browser.missing().orElseThrow());
         String left = cluster.followers().get(0);
@@ -131,6 +133,7 @@ class CoordinatorGroupIT {
     }
 
     @Test
+    @Tag("long")
     void theHistoryShowsTheLossAndTheReturnOfACoordinator() {
         String lost = cluster.followers().get(0);
         Await.asserted(SystemCluster.SOON, () -> assertThat(lastNewsOf(lost)).isNotEqualTo("COORDINATOR_LOST"));
@@ -150,6 +153,7 @@ class CoordinatorGroupIT {
     }
 
     @Test
+    @Tag("long")
     void theDashboardMovesToAnotherCoordinatorWhenItsOwnIsLost() {
         assumeTrue(Browser.missing().isEmpty(), () -> Browser.missing().orElseThrow());
         String lost = cluster.followers().get(0);
@@ -324,6 +328,7 @@ class CoordinatorGroupIT {
 
     /** Simulates Kubernetes, where every start has the same arguments. */
     @Test
+    @Tag("long")
     void aCoordinatorWithALostDiskRejoinsWithReplaceWhenEmpty() throws IOException {
         String lost = cluster.followers().get(0);
         List<String> flag = List.of("--replace-when-empty");
@@ -349,6 +354,7 @@ class CoordinatorGroupIT {
     }
 
     @Test
+    @Tag("long")
     void aCoordinatorWithADuplicateIdIsRefused() {
         String id = cluster.followers().get(0);
         String dataDir = "--data-dir=" + cluster.scratch().resolve("misfit");

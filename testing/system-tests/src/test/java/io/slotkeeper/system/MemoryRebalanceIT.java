@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 
 /** Rebalances a cluster whose first shard has a hash tag with many keys, and a few large keys among small ones. */
+@Tag("long")
 class MemoryRebalanceIT {
     private static final int SMALL_KEYS = 8000;
     private static final int TAGGED_KEYS = 40_000;

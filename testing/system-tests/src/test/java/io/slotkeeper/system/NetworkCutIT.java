@@ -75,6 +75,7 @@ class NetworkCutIT {
 
     /** The leader still reaches its followers, so Raft alone would not replace it. */
     @FaultTest
+    @Tag("long")
     void aLeaderThatReachesNoAgentTransfersLeadership(SystemCluster cluster) {
         try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica("s1")) {
             List<Host> agents =

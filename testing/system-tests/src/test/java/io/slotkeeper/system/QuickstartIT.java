@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
@@ -127,6 +128,7 @@ class QuickstartIT {
     }
 
     @Test
+    @Tag("long")
     void aGroupOfThreeKeepsItsDataDirectory() {
         Ports ports = Ports.forNodes(2);
         Path data = directory.resolve("group");

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -262,6 +263,7 @@ class RestoreIT {
     }
 
     @Test
+    @Tag("long")
     void objectStorageHoldsASeriesOfBackups() throws IOException {
         try (S3Server s3 = new S3Server(Files.createDirectory(temporary.resolve("s3")))) {
             String series = "s3://" + S3Server.BUCKET + "/nightly";

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Two shards or groups in two sites, with 80 ms between them. Each site has its own coordinator. */
 @Tag("faults")
 @ExtendWith(PrintLogs.class)
+@Tag("long")
 class SecondSiteIT implements PrintLogs.Source {
     private static final List<String> MAIN = List.of("c1", "a1", "a3");
     private static final List<String> REMOTE = List.of("d1", "a2", "a4");

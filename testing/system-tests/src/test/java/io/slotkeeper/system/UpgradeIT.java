@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -146,6 +147,7 @@ class UpgradeIT {
 
     /** Follows docs/security.md. While the agents are stopped there is no failover, and no node stops serving. */
     @Test
+    @Tag("long")
     void enablesCertificatesDuringTheUpgrade(@TempDir Path directory) {
         CertificateAuthority authority = CertificateAuthority.open(directory);
         try (SystemCluster cluster = start("upgrade-certificates", Release.earlier());

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,7 @@ class ModelIT {
         "timers.pml, NO_LATE_BATCH",
         "timers.pml, HOLDER_SURVIVES",
     })
+    @Tag("long")
     void eachAssumptionIsNeeded(String model, String assumption) throws Exception {
         assertThat(spin.verify(model, assumption)).contains("assertion violated");
     }
